@@ -35,7 +35,7 @@ class HaltsTest {
             fleet.setMtu(2000);
             assertThat(fleet.callsIn(9)).isEqualTo("s0");
             assertThat(fleet.rollouts().halted()).isNull();
-            assertThat(fleet.callsIn(10)).isEqualTo("s1 s2 t");
+            assertThat(fleet.callsIn(10)).isEqualTo("s1 s2");
             fleet.callsIn(30);
             assertThat(fleet.reached(2000)).hasSize(11);
         });

@@ -66,10 +66,14 @@ final class RolloutSimulation {
     void run() throws InterruptedException {
         int tolerance = random.nextInt(3);
         int concurrency = 1 + random.nextInt(4);
-        steps.add("first wave " + firstWave + ", tolerance " + tolerance + ", bad value " + bad);
+        String kinds = Network.any(List.of("", "", "profile", "vlan"), random);
+        steps.add("first wave " + firstWave + ", tolerance " + tolerance + ", bad value " + bad + ", kinds " + kinds);
         fleet.run(
                 SWITCHES,
-                push -> push.waves(firstWave + ",50%").tolerate(tolerance).concurrency(concurrency),
+                push -> (kinds.isEmpty() ? push : push.canaryPer(kinds))
+                        .waves(firstWave + ",50%")
+                        .tolerate(tolerance)
+                        .concurrency(concurrency),
                 () -> {
                     ConfigRoot observer =
                             fleet.builder(new InstantStore(fleet.state)).load(Campus.getDefaultInstance());

@@ -64,10 +64,12 @@ class WavesTest {
     @Test
     void aSmallEditJoinsTheNextWave() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
-            fleet.setMtu(2000);
-            fleet.callsIn(1);
             fleet.root()
                     .put(path("t"), node("t", 1).toBuilder().setProfile("lab").build());
+            fleet.callsIn(15);
+            fleet.setMtu(2000);
+            fleet.callsIn(1);
+            fleet.setVlan("t", 2);
             assertThat(fleet.callsIn(8)).isEmpty();
             assertThat(fleet.callsIn(2)).isEqualTo("s1 s2 t");
         });

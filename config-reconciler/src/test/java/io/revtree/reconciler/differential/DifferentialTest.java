@@ -35,29 +35,58 @@ class DifferentialTest {
                 IsolatedBuild current = IsolatedBuild.current(Files.createDirectory(folder.resolve("current")))) {
             LongFunction<List<String>> expected = earlier.script(EARLIER_ADAPTER);
             LongFunction<List<String>> actual = current.script("CurrentAdapter");
+            long compared = 0;
+            long played = 0;
             for (long seed = from; seed < from + count; seed++) {
                 long same = seed;
                 CompletableFuture<List<String>> ofRelease = CompletableFuture.supplyAsync(() -> expected.apply(same));
                 List<String> lines = actual.apply(seed);
                 String difference = difference(seed, ofRelease.join(), lines);
-                if (difference != null) {
+                int equal = equalLines(ofRelease.join(), lines);
+                if (difference != null && !differsForNewTargets(ofRelease.join(), lines, equal)) {
                     throw new AssertionError(difference);
                 }
+                compared += steps(lines.subList(0, equal));
+                played += steps(lines);
                 assertThat(lines)
                         .as("the history of the seed %d", seed)
                         .anyMatch(line -> line.startsWith("    row of push"));
             }
+            System.out.printf("Compared with release 0.5: %d of %d steps%n", compared, played);
         }
     }
 
-    /** Describes the first line that differs, or a crash; returns null if there is neither. */
-    static @Nullable String difference(long seed, List<String> expected, List<String> actual) {
+    private static long steps(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(HistoryTranscript.STEP))
+                .count();
+    }
+
+    /** Returns whether the release has {@link HistoryTranscript#NEW_TARGETS} in the step of a line or the one before, and nothing has crashed. */
+    private static boolean differsForNewTargets(List<String> expected, List<String> actual, int index) {
+        long differing = steps(expected.subList(0, index));
+        long step = 0;
+        boolean isMarked = false;
+        for (String line : expected) {
+            step += line.startsWith(HistoryTranscript.STEP) ? 1 : 0;
+            isMarked |= line.equals(HistoryTranscript.NEW_TARGETS) && (step == differing || step == differing - 1);
+        }
+        return isMarked && actual.stream().noneMatch(line -> line.startsWith(HistoryTranscript.CRASH));
+    }
+
+    private static int equalLines(List<String> expected, List<String> actual) {
         int index = 0;
         while (index < expected.size()
                 && expected.get(index).equals(line(actual, index))
                 && !expected.get(index).startsWith(HistoryTranscript.CRASH)) {
             index++;
         }
+        return index;
+    }
+
+    /** Describes the first line that differs, or a crash; returns null if there is neither. */
+    static @Nullable String difference(long seed, List<String> expected, List<String> actual) {
+        int index = equalLines(expected, actual);
         if (index == expected.size() && index == actual.size()) {
             return null;
         }

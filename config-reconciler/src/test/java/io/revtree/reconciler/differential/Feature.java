@@ -46,7 +46,9 @@ enum Feature {
     NEIGHBOURS(10),
     ROLLOUTS_OF_RELEASE_04(8),
     /** With waves, a call of a move fails and is to be repeated. Release 0.5 repeats it without a backoff. */
-    BACKOFFS_OF_MOVES_IN_WAVES(80);
+    BACKOFFS_OF_MOVES_IN_WAVES(80),
+    /** Calls may fail before the first step. With waves, that soon ends the comparison; see {@link HistoryTranscript#NEW_TARGETS}. */
+    TROUBLED_START(15);
 
     /** The features whose behaviour differs from that of release 0.5 on purpose. No history has them. */
     private static final Set<Feature> CHANGED = Set.of(BACKOFFS_OF_MOVES_IN_WAVES);

@@ -95,7 +95,9 @@ public final class HistoryScript implements LongFunction<List<String>> {
         // Most histories begin with a fleet that has converged, without the cost of a step for each round.
         for (int rounds = world.any(1, 12, 20, 20); rounds > 0; rounds--) {
             world.transcript.attempt(rounds % 3 == 0 ? instance::await : instance::round);
+            world.transcript.attempt(rows::markNewTargets);
         }
+        world.hasStarted = true;
         for (int number = 1; number <= STEPS; number++) {
             world.thread.reseed(world.random.nextLong());
             world.thread.pass(Duration.ofSeconds(world.any(0, 1, 2, 5, 10)));
@@ -105,6 +107,7 @@ public final class HistoryScript implements LongFunction<List<String>> {
             if (world.has(Feature.DEADLINES) && world.chance(50)) {
                 world.transcript.attempt(operator::settle);
             }
+            world.transcript.attempt(rows::markNewTargets);
             world.transcript.attempt(rows::note);
             world.transcript.attempt(questions::ask);
             upkeep.mayRepair();

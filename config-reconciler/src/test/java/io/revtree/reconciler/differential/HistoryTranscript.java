@@ -28,6 +28,9 @@ final class HistoryTranscript {
     /** The beginning of the last line of a history that has ended with an unexpected exception. */
     static final String CRASH = "crashed: ";
 
+    /** The line for a state in which the planner treats new targets otherwise than release 0.5 on purpose. No script can avoid such states. */
+    static final String NEW_TARGETS = ACTION + "a new target has failed, has been edited, or waits beside others";
+
     private static final TextFormat.Printer ONE_LINE = TextFormat.printer().emittingSingleLine(true);
 
     private final List<String> lines = new ArrayList<>();

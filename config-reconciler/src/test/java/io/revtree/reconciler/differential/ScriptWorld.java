@@ -47,6 +47,9 @@ final class ScriptWorld implements AutoCloseable {
 
     KvStore store;
 
+    /** The first step has begun. */
+    boolean hasStarted;
+
     /** The root of users and operators, which has the stored schema. */
     ConfigRoot shell;
 
@@ -148,7 +151,9 @@ final class ScriptWorld implements AutoCloseable {
     }
 
     boolean has(Feature feature) {
-        return features.contains(feature);
+        boolean causesFailures = feature == Feature.FLAKY_CALLS || feature == Feature.STATEMENTS;
+        return features.contains(feature)
+                && (hasStarted || !causesFailures || features.contains(Feature.TROUBLED_START));
     }
 
     boolean chance(int percent) {

@@ -9,6 +9,8 @@ import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.ledger.LedgerProtos.CarrierRow;
+import io.revtree.ledger.LedgerProtos.ChangeRow;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
@@ -45,6 +47,30 @@ final class StoredRows {
                 note(ref, HeadRef.parse(ref, value));
             }
         });
+    }
+
+    /** Marks the step if {@link HistoryTranscript#NEW_TARGETS} describes the state. */
+    void markNewTargets() {
+        Tree tree = world.store.listRefs(HEADS).containsKey(HEADS + ScriptWorld.NAME)
+                ? sideBranch(ScriptWorld.NAME).read()
+                : null;
+        List<CarrierRow> all =
+                tree == null ? List.of() : ((Header) tree.read(ConfigPath.parse("/"), -1)).getCarriersList();
+        List<CarrierRow> added = all.stream()
+                .filter(row ->
+                        row.getChangesList().stream().anyMatch(change -> change.getKind() == ChangeRow.Kind.ADDITION))
+                .toList();
+        if (added.stream().anyMatch(row -> added.size() < all.size() || row.hasFailure() || hasSeveralCommits(row))) {
+            world.transcript.lines().add(HistoryTranscript.NEW_TARGETS);
+        }
+    }
+
+    private static boolean hasSeveralCommits(CarrierRow row) {
+        return row.getChangesList().stream()
+                        .map(ChangeRow::getCommit)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private void note(String ref, HeadRef head) {

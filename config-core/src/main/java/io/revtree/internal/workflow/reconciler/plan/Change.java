@@ -89,6 +89,19 @@ public record Change(
         return ids;
     }
 
+    /** Returns whether some changes are those of a new target. Its addition is always the first of them. */
+    static boolean areOfNewTarget(List<Change> changes) {
+        return !changes.isEmpty() && changes.get(0).kind == Kind.ADDITION;
+    }
+
+    /**
+     * Returns the changes for which a target's failure counts, and in whose roll-outs it is shown. For a new target that is only its addition,
+     * since a device that has never worked says nothing about a value.
+     */
+    public static List<Change> accountable(List<Change> changes) {
+        return areOfNewTarget(changes) ? List.of(changes.get(0)) : changes;
+    }
+
     /**
      * Returns the changes that describe a target's call. A new switch has a change for each field, but is described by its addition alone, so
      * a halt of {@code mtu} does not hold it merely for having an MTU.

@@ -8,7 +8,8 @@ import java.util.Set;
  * A hold on some changes, and on all other changes in their places. Immutable.
  *
  * <p>It ends when one of its values is no longer pending anywhere, when a target that had timed out returns, or at an operator's request. It
- * does not end if a commit mends only the failed canary, since the other targets would then get the bad value.
+ * does not end if a commit mends only the failed canary, since the other targets would then get the bad value. The halt of a new target has
+ * only its addition, so it holds only additions, and outlasts changes of that target's values.
  *
  * @param wave the number of the last wave when it began
  * @param reason the words for operators, without values
@@ -50,7 +51,12 @@ public record Halt(
             return !targets.contains(target.path()) && (hasChange || sharesAuthorAndPlace(target));
         }
         if (targets.contains(target.path())) {
-            boolean isCorrected = !hasChange || (!isStop() && target.isHandledAs(Failure.Handling.CORRECTED));
+            // Every change of an inherited value corrects a new target. If it has timed out, it is only retried, or
+            // each such change would cost
+            // all targets another time-out.
+            boolean isOnlyRetried = target.isNew() && target.hasFailed(Failure.Cause.TIMED_OUT);
+            boolean isCorrected =
+                    !hasChange || (!isStop() && !isOnlyRetried && target.isHandledAs(Failure.Handling.CORRECTED));
             return !isCorrected;
         }
         return hasChange

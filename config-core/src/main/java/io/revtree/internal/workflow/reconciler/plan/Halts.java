@@ -1,6 +1,7 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,6 +100,7 @@ final class Halts {
         for (RolloutTarget target : ofLastWave) {
             Set<PendingChangeGroup> groups = PendingChangeGroup.allOf(target.failedWith(), target.kinds());
             if (failedAlike.applyAsLong(target) > rules.tolerance()
+                    || ofAddition(target.failedWith()) != null
                     || groups.stream().noneMatch(maySucceed)
                     || groups.stream()
                             .anyMatch(group -> pending.getOrDefault(group, 0L) > 1 && !maySucceed.test(group))) {
@@ -152,7 +154,7 @@ final class Halts {
             state.apply(target.path(), new RolloutEvent.Halted(isCorrected));
         }
         add(
-                failed.stream().map(RolloutTarget::failedWith),
+                failed.stream().map(RolloutTarget::failedWith).map(Change::accountable),
                 failed.stream().map(RolloutTarget::path),
                 cause,
                 reason,
@@ -192,7 +194,8 @@ final class Halts {
             each.forEach(change -> changes.putIfAbsent(change.id(), change));
             places.addAll(places(each));
         });
-        Halt same = cause == Halt.Cause.STOPPED ? null : ofThisWave(places);
+        Halt earlier = ofAddition(changes.values());
+        Halt same = cause == Halt.Cause.STOPPED ? null : earlier != null ? earlier : ofThisWave(places);
         if (same != null) {
             changes.putAll(same.changes());
             places.addAll(same.places());
@@ -200,6 +203,16 @@ final class Halts {
         }
         long number = same == null ? state.nextHaltNumber() : same.number();
         state.put(new Halt(number, state.lastWave(), cause, reason, error, changes, places, targets));
+    }
+
+    /** Returns the halt of an addition among some changes. It outlasts corrections, so a new target that fails again returns to it. */
+    private @Nullable Halt ofAddition(Collection<Change> changes) {
+        return changes.stream()
+                .filter(change -> change.kind() == Change.Kind.ADDITION)
+                .flatMap(addition -> state.halts().stream()
+                        .filter(halt -> !halt.isStop() && halt.changes().containsKey(addition.id())))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The failures of one wave in one place share a halt, since two halts would each hold the correction of the other. */

@@ -17,30 +17,63 @@ import org.jspecify.annotations.Nullable;
  *   <li>A {@linkplain RolloutTarget#isBlocker blocker} has failed with a change in one of its {@linkplain PendingChangeGroup#holdingOf groups}.
  *   <li>A <em>predecessor</em> in a lower {@link Ring} has yet to pass a change in one of these groups.
  * </ul>
+ *
+ * <p>A {@linkplain RolloutTarget#isNew new target} that has failed, or is halted, holds only other new ones.
  */
 public final class Holds {
 
     private final List<Halt> halts;
 
-    /** One blocker for each group; a stuck one if there is any. */
-    private final Map<PendingChangeGroup, RolloutTarget> blockers = new HashMap<>();
+    /** The targets that some others wait for, by group. */
+    private static final class Obstacles {
 
-    /** One target in the lowest ring for each group; a present one if there is any. */
-    private final Map<PendingChangeGroup, RolloutTarget> lowest = new HashMap<>();
+        /** One blocker for each group; a stuck one if there is any. */
+        final Map<PendingChangeGroup, RolloutTarget> blockers = new HashMap<>();
+
+        /** One target in the lowest ring for each group; a present one if there is any. */
+        final Map<PendingChangeGroup, RolloutTarget> lowest = new HashMap<>();
+    }
+
+    private final Obstacles ofNewTargets = new Obstacles();
+    private final Obstacles ofOthers = new Obstacles();
 
     public Holds(RolloutState state, WaveRules rules) {
         this.halts = state.halts();
-        BinaryOperator<RolloutTarget> lower =
-                BinaryOperator.minBy(Comparator.comparing(RolloutTarget::ring).thenComparing(RolloutTarget::isAbsent));
-        for (RolloutTarget target : state.needingWave()) {
+        List<RolloutTarget> targets = state.needingWave();
+        boolean hasNew = targets.stream().anyMatch(RolloutTarget::isNew);
+        BinaryOperator<RolloutTarget> stuck = (one, other) -> isStuck(one) ? one : other;
+        for (RolloutTarget target : targets) {
             if (target.isBlocker()) {
-                PendingChangeGroup.holdingOf(target.unresolved())
-                        .forEach(group -> blockers.merge(group, target, (one, other) -> isStuck(one) ? one : other));
-            }
-            if (!target.ring().equals(Ring.UNSET)) {
-                groupsThatWaitFor(target, rules).forEach(group -> lowest.merge(group, target, lower));
+                for (PendingChangeGroup group : PendingChangeGroup.holdingOf(target.unresolved())) {
+                    ofNewTargets.blockers.merge(group, target, stuck);
+                    if (!target.isNew()) {
+                        ofOthers.blockers.merge(group, target, stuck);
+                    }
+                }
             }
         }
+        // Any new target may wait for a new blocker, if only through a further one. It must not pass that wait on to
+        // the others.
+        boolean hasNewBlocker = targets.stream().anyMatch(target -> target.isNew() && target.isBlocker());
+        BinaryOperator<RolloutTarget> lower =
+                BinaryOperator.minBy(Comparator.comparing(RolloutTarget::ring).thenComparing(RolloutTarget::isAbsent));
+        for (RolloutTarget target : targets) {
+            if (!target.ring().equals(Ring.UNSET)) {
+                boolean holdsOthers = !target.isNew() || !(hasNewBlocker || target.isTolerated() || isHalted(target));
+                for (PendingChangeGroup group : groupsThatWaitFor(target, rules)) {
+                    if (hasNew) {
+                        ofNewTargets.lowest.merge(group, target, lower);
+                    }
+                    if (holdsOthers) {
+                        ofOthers.lowest.merge(group, target, lower);
+                    }
+                }
+            }
+        }
+    }
+
+    private Obstacles obstaclesOf(RolloutTarget target) {
+        return target.isNew() ? ofNewTargets : ofOthers;
     }
 
     /**
@@ -96,6 +129,7 @@ public final class Holds {
     /** Returns a blocker that has to pass before a target gets a change that is new to it; null for none. A stuck one is preferred. */
     @Nullable
     RolloutTarget blocker(RolloutTarget target) {
+        Map<PendingChangeGroup, RolloutTarget> blockers = obstaclesOf(target).blockers;
         if (blockers.isEmpty()) {
             return null;
         }
@@ -111,8 +145,8 @@ public final class Holds {
     boolean wantsFailedValue(RolloutTarget target) {
         Set<Long> own = Change.ids(target.unresolved());
         return target.changes().stream()
-                .anyMatch(change ->
-                        !own.contains(change.id()) && blockers.containsKey(PendingChangeGroup.ofValue(change)));
+                .anyMatch(change -> !own.contains(change.id())
+                        && obstaclesOf(target).blockers.containsKey(PendingChangeGroup.ofValue(change)));
     }
 
     /** Returns whether a blocker cannot enter a wave. */
@@ -134,6 +168,7 @@ public final class Holds {
 
     /** Returns a target of a lower ring that has to pass first; null for none. An absent one is preferred. */
     public @Nullable RolloutTarget predecessor(RolloutTarget target) {
+        Map<PendingChangeGroup, RolloutTarget> lowest = obstaclesOf(target).lowest;
         if (lowest.isEmpty() || target.isBlocker()) {
             return null;
         }

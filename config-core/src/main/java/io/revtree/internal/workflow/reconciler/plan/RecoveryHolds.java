@@ -65,7 +65,7 @@ final class RecoveryHolds {
 
     /**
      * Judges the targets whose changes were withdrawn before their verdict, so that no halt exists yet. If similar changes are pending, a
-     * device that is absent or failing halts them.
+     * device that is absent or failing halts them. A new target needs no such halt, since it still blocks with its addition.
      *
      * @return the places in which no wave may begin, because a device is still getting its revert
      */
@@ -73,7 +73,7 @@ final class RecoveryHolds {
         List<RolloutTarget> unrecovered = new ArrayList<>();
         Set<String> recoveringPlaces = new HashSet<>();
         for (RolloutTarget target : targets) {
-            if (!haveSimilarChanges(target.withdrawnBeforeVerdict())) {
+            if (target.isNew() || !haveSimilarChanges(target.withdrawnBeforeVerdict())) {
                 state.apply(target.path(), RolloutEvent.OfWave.WITHDRAWAL_SETTLED);
             } else if (target.isAbsent() || target.isTolerated()) {
                 state.apply(target.path(), RolloutEvent.OfWave.UNRECOVERED);

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * <p>A change gets its roll-out when the first change in its place enters a wave. Suppose ten commits each set the {@code password} of one
  * switch, and the first switch is admitted. Until then all ten changes have the number 0, and now they become roll-out 7. The wave sizes apply
  * to them together, and a later commit gets a canary of its own.
+ *
+ * <p>New targets take no other target into their roll-outs, and additions join no roll-out of other changes. So the halt of an addition names
+ * a roll-out that has nothing else.
  */
 record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
 
@@ -40,7 +43,7 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
                     state.needingWave(),
                     target -> target.ring().compareTo(wave.get(0).ring()) <= 0 ? target.changes() : List.of(),
                     (changes, count) -> changes.forEach(change -> waitingCommits.add(change.commit())));
-            begin(entering.stream(), waitingCommits);
+            begin(entering.stream(), waitingCommits, joining(wave));
         }
     }
 
@@ -51,11 +54,18 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
 
     /** Gives a roll-out to all changes without one in the places of some changes, and in the other places that their commits have edited. */
     void begin(Stream<Change> entering) {
-        begin(entering, Set.of());
+        begin(entering, Set.of(), target -> true);
+    }
+
+    /** Returns the targets whose changes may join the roll-outs that some targets begin. */
+    private static Predicate<RolloutTarget> joining(List<RolloutTarget> beginning) {
+        return beginning.stream().allMatch(target -> Change.areOfNewTarget(target.tried()))
+                ? target -> target.isNew() || Change.areOfNewTarget(target.tried())
+                : target -> true;
     }
 
     /** @param keptApart the commits that do not join the roll-out of a newer commit */
-    private void begin(Stream<Change> entering, Set<Long> keptApart) {
+    private void begin(Stream<Change> entering, Set<Long> keptApart, Predicate<RolloutTarget> joining) {
         // 1. The oldest entering commit of each place begins a roll-out.
         Map<String, Long> firstCommits = new HashMap<>();
         entering.filter(change -> change.rollout() == 0)
@@ -72,10 +82,12 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
                 RolloutTarget::changes,
                 (changes, count) -> changes.stream()
                         .filter(change -> change.rollout() == 0 && rolloutsByCommit.containsKey(change.commit()))
+                        .filter(change -> change.kind() != Change.Kind.ADDITION)
                         .forEach(change -> firstCommits.putIfAbsent(change.place(), change.commit())));
 
         // 3. The changes in all these places join it.
         renumber(
+                joining,
                 change -> {
                     Long first = change.rollout() == 0 ? firstCommits.get(change.place()) : null;
                     return first != null && (change.commit() >= first || !keptApart.contains(change.commit()));
@@ -83,13 +95,14 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
                 change -> rolloutsByCommit.getOrDefault(firstCommits.get(change.place()), 0L));
     }
 
-    private void renumber(Predicate<Change> isChosen, ToLongFunction<Change> rollout) {
+    private void renumber(
+            Predicate<RolloutTarget> targets, Predicate<Change> isChosen, ToLongFunction<Change> rollout) {
         var hasChosen = new ChangesCache<>(changes -> changes.stream().anyMatch(isChosen));
         var renumbered = new ChangesCache<>(changes -> changes.stream()
                 .map(change -> isChosen.test(change) ? change.inRollout(rollout.applyAsLong(change)) : change)
                 .toList());
         for (RolloutTarget target : state.needingWave()) {
-            if (target.isExposed() || hasChosen.apply(target.changes())) {
+            if (targets.test(target) && (target.isExposed() || hasChosen.apply(target.changes()))) {
                 state.apply(
                         target.path(),
                         new RolloutEvent.Renumbered(renumbered, target.pending().since()));
@@ -123,7 +136,10 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         if (!spread.isEmpty()) {
-            renumber(change -> spread.contains(PendingChangeGroup.ofAuthorInRollout(change)), change -> 0);
+            renumber(
+                    target -> true,
+                    change -> spread.contains(PendingChangeGroup.ofAuthorInRollout(change)),
+                    change -> 0);
         }
     }
 
@@ -148,7 +164,10 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
                 .distinct()
                 .flatMap(path -> Stream.ofNullable(state.target(path)))
                 .filter(target -> target.failure() != null);
-        begin(failed.get().flatMap(target -> target.failedWith().stream()));
+        begin(
+                failed.get().flatMap(target -> target.failedWith().stream()),
+                Set.of(),
+                joining(failed.get().toList()));
         List<RolloutTarget> counted = failed.get().toList();
         tally(counted, false);
         return counted;
@@ -159,7 +178,7 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
         Map<Long, Long> counts = new HashMap<>();
         ChangesCache.forEachRun(
                 judged,
-                target -> target.countsAsDevice() || !hasPassed ? target.tried() : List.of(),
+                target -> target.countsAsDevice() || !hasPassed ? Change.accountable(target.tried()) : List.of(),
                 (tried, count) -> tried.stream()
                         .map(Change::rollout)
                         .distinct()

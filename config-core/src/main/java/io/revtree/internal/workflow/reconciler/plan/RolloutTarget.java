@@ -168,6 +168,11 @@ public record RolloutTarget(
         return some.stream().filter(change -> !failed.contains(change.id())).toList();
     }
 
+    /** Returns whether it has yet to pass its addition. */
+    public boolean isNew() {
+        return Change.areOfNewTarget(changes());
+    }
+
     boolean isRemoved() {
         return !changes().isEmpty() && changes().get(0).kind() == Change.Kind.REMOVAL;
     }

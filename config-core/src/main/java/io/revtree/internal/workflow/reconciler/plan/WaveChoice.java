@@ -36,10 +36,18 @@ final class WaveChoice {
             return targets.get(0).ring();
         }
 
+        boolean isNew() {
+            return all(RolloutTarget::isNew);
+        }
+
         boolean all(Predicate<RolloutTarget> condition) {
             return targets.size() == 1
                     ? condition.test(targets.get(0))
                     : targets.stream().allMatch(condition);
+        }
+
+        boolean isRecovering() {
+            return any(target -> target.isBlocker() || target.hasRevertedChange());
         }
 
         boolean any(Predicate<RolloutTarget> condition) {
@@ -51,6 +59,7 @@ final class WaveChoice {
     private final Set<String> recoveringPlaces;
     private final Holds holds;
     private final WaveRoom room;
+    private final SoundCanaries soundCanaries;
 
     private final List<RolloutTarget> members = new ArrayList<>();
     private final Map<String, RetryPermit> retryPermits = new HashMap<>();
@@ -60,7 +69,9 @@ final class WaveChoice {
         this.targets = state.needingWave();
         this.recoveringPlaces = recoveringPlaces;
         this.holds = new Holds(state, rules);
-        this.room = new WaveRoom(targets, state.passed().counts(), rules.sizes());
+        Map<PendingChangeGroup, Long> passed = state.passed().counts();
+        this.room = new WaveRoom(targets, passed, rules.sizes());
+        this.soundCanaries = new SoundCanaries(targets, passed);
     }
 
     /** @param recoveringPlaces the places whose changes wait, because a canary is still getting a revert there */
@@ -70,7 +81,7 @@ final class WaveChoice {
 
     private Chosen choose() {
         // 1. The targets that were retried beside the last wave have their changes already, and use up room. Those that
-        //    have returned are members, one ring at a time.
+        //    have returned are members, one ring at a time, and new ones apart from the others.
         List<RolloutTarget> retried =
                 targets.stream().filter(RolloutTarget::awaitsVerdict).toList();
         retried.forEach(room::takeForSent);
@@ -78,7 +89,8 @@ final class WaveChoice {
                 .filter(target -> target.stage() instanceof WaveStage.Returned)
                 .toList();
         returned.stream()
-                .filter(target -> target.ring().equals(returned.get(0).ring()))
+                .filter(target -> target.ring().equals(returned.get(0).ring())
+                        && target.isNew() == returned.get(0).isNew())
                 .forEach(members::add);
 
         // 2. The first candidate decides the ring. Nobody is admitted while a retried target of another ring awaits its
@@ -151,6 +163,7 @@ final class WaveChoice {
     private boolean isHeld(RolloutTarget target) {
         if (!holds.allowsRetry(target)
                 || holds.predecessor(target) != null
+                || soundCanaries.holds(target)
                 || (!recoveringPlaces.isEmpty()
                         && target.changes().stream().map(Change::place).anyMatch(recoveringPlaces::contains))) {
             return true;
@@ -190,13 +203,15 @@ final class WaveChoice {
      * </ol>
      */
     private List<Candidate> preferred(List<Candidate> unheld) {
-        List<Candidate> all = unheld.stream()
+        List<Candidate> ready = unheld.stream()
                 .filter(candidate ->
                         candidate.all(this::isLikelyToAnswer) && room.fits(candidate.targets, RolloutTarget::changes))
                 .toList();
-        List<Candidate> recovering = all.stream()
-                .filter(candidate -> candidate.any(target -> target.isBlocker() || target.hasRevertedChange()))
-                .toList();
+        boolean isOfNew = isWaveOfNewTargets(ready);
+        List<Candidate> all =
+                ready.stream().filter(candidate -> candidate.isNew() == isOfNew).toList();
+        List<Candidate> recovering =
+                all.stream().filter(Candidate::isRecovering).toList();
         List<Candidate> unblocked = recovering.stream()
                 .filter(candidate -> candidate.all(target -> holds.blocker(target) == null))
                 .toList();
@@ -207,6 +222,25 @@ final class WaveChoice {
                 .filter(candidate -> !candidate.any(holds::wantsFailedValue))
                 .toList();
         return !withoutFailedValue.isEmpty() ? withoutFailedValue : recovering.isEmpty() ? all : recovering;
+    }
+
+    /**
+     * Returns whether the wave is one of new targets. They share none with others, since a failed check fails all members. The candidate that has
+     * waited longest decides, but a new one lets those go first that recover or share a value with it: its call may last until the time-out.
+     */
+    private boolean isWaveOfNewTargets(List<Candidate> ready) {
+        if (!members.isEmpty()) {
+            return members.get(0).isNew();
+        } else if (ready.isEmpty() || !ready.get(0).isNew()) {
+            return false;
+        }
+        List<Candidate> others =
+                ready.stream().filter(candidate -> !candidate.isNew()).toList();
+        Set<Long> values = new HashSet<>();
+        others.forEach(other -> other.targets.forEach(target -> values.addAll(Change.ids(target.changes()))));
+        return others.stream().noneMatch(Candidate::isRecovering)
+                && !ready.get(0)
+                        .any(target -> target.untried().stream().map(Change::id).anyMatch(values::contains));
     }
 
     private void admitIfRoom(Candidate candidate) {

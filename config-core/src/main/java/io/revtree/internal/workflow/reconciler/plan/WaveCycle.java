@@ -126,7 +126,9 @@ public final class WaveCycle {
             List<Change> own = target.tried().stream()
                     .filter(change -> change.rollout() == rollout)
                     .toList();
-            if (!own.isEmpty() && (target.isInWave() || target.isBlocker())) {
+            boolean belongs =
+                    Change.accountable(target.tried()).stream().anyMatch(change -> change.rollout() == rollout);
+            if (belongs && (target.isInWave() || target.isBlocker())) {
                 passes.put(target.path(), new PassedTargets.Pass(own, own, target.sentKinds()));
                 if (target.isInWave()) {
                     members.add(target);

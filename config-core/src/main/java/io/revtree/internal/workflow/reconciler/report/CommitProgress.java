@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The decision whether a commit with a deadline is applied, has failed, or still waits, by the targets that it has made due. For one use by
@@ -53,7 +54,7 @@ final class CommitProgress {
                     .filter(halt.targets()::contains)
                     .findFirst()
                     .orElse(null);
-            if (cause != null && !halt.isStop() && isBlamedFor(halt.changes().values())) {
+            if (cause != null && !halt.isStop() && isBlamedFor(suspects(halt))) {
                 return new Progress(
                         true,
                         false,
@@ -79,6 +80,15 @@ final class CommitProgress {
                         .limit(NAMED_MAX)
                         .map(TargetState::path)
                         .toList());
+    }
+
+    /** The halt of a new target has only its addition, although a later commit may have caused the failure. */
+    private List<Change> suspects(Halt halt) {
+        Stream<Change> ofNewTargets = halt.targets().stream()
+                .flatMap(path -> Stream.ofNullable(records.rollouts().target(path)))
+                .filter(RolloutTarget::isNew)
+                .flatMap(target -> target.failedWith().stream());
+        return Stream.concat(halt.changes().values().stream(), ofNewTargets).toList();
     }
 
     /** Returns whether the commit has targets, and all of them are excused, so that no device would have tried it. */

@@ -78,7 +78,7 @@ final class RolloutSummary {
 
     /** Returns the changes by which a target belongs to roll-outs. For a member, those that have come since its call do not count yet. */
     static List<Change> changesOf(RolloutTarget target) {
-        return target.isInWave() ? target.tried() : target.changes();
+        return Change.accountable(target.isInWave() ? target.tried() : target.changes());
     }
 
     Rollout status() {

@@ -9,11 +9,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** The judge of the promises of roll-outs with a first wave of one. It knows only the tree, the inputs of devices, and the ends of waves. */
+/** The judge of the promises of roll-outs with a first wave of one. It knows only the tree, the devices, their passed inputs, and the ends of waves. */
 final class DeviceOracle {
 
     private final Map<String, Map<String, String>> devices;
     private final Map<String, Map<String, String>> tree;
+    private final Map<String, Map<String, String>> passed;
+    private final Set<String> off;
     private final ToIntFunction<String> rings;
     private final int tolerance;
     private final Set<List<Object>> received = new HashSet<>();
@@ -30,15 +32,24 @@ final class DeviceOracle {
     /** The hosts that a value has harmed only after a change of their kinds. */
     final Set<String> joined = new HashSet<>();
 
+    /** The inputs that the sound, present hosts wanted when the wave was chosen. */
+    private final Map<String, Map<String, String>> wantedBySound = new HashMap<>();
+
+    private boolean haveOnlyNewHostsFailed = true;
+
     private record ValueInKind(String field, String value, String kind) {}
 
     DeviceOracle(
             Map<String, Map<String, String>> tree,
             Map<String, Map<String, String>> devices,
+            Map<String, Map<String, String>> passed,
+            Set<String> off,
             ToIntFunction<String> rings,
             int tolerance) {
         this.tree = tree;
         this.devices = devices;
+        this.passed = passed;
+        this.off = off;
         this.rings = rings;
         this.tolerance = tolerance;
     }
@@ -74,11 +85,43 @@ final class DeviceOracle {
         ringsOfWave.clear();
         harmedInWave.clear();
         canariesOfWave.clear();
-        if (hasCanaryPerKind) {
-            devices.values().stream()
-                    .filter(input -> !ModelFleet.isBad(input))
-                    .forEach(input -> input.keySet().forEach(field -> tried.addAll(inKinds(field, input))));
+        devices.values().stream()
+                .distinct()
+                .filter(input -> !ModelFleet.isBad(input))
+                .forEach(input -> input.keySet().forEach(field -> tried.addAll(inKinds(field, input))));
+        wantedBySound.clear();
+        tree.keySet().stream().filter(this::isSound).forEach(host -> wantedBySound.put(host, tree.get(host)));
+    }
+
+    void hostsAreOff() {
+        haveOnlyNewHostsFailed = false;
+    }
+
+    private boolean isNew(String host) {
+        return passed.getOrDefault(host, Map.of()).isEmpty();
+    }
+
+    private boolean isSound(String host) {
+        Map<String, String> input = devices.getOrDefault(host, Map.of());
+        return !isNew(host) && !off.contains(host) && input.equals(passed.get(host)) && !ModelFleet.isBad(input);
+    }
+
+    /** A new host gets a value that sound hosts carry too only after one of them has passed it, unless none is present. */
+    private void requireSoundCanary(String host, String field, Map<String, String> input) {
+        for (ValueInKind value : inKinds(field, input)) {
+            wantedBySound.forEach((other, wanted) -> require(
+                    tried.contains(value)
+                            || !inKinds(field, wanted).contains(value)
+                            || !(isSound(other) && wanted.equals(tree.get(other)))
+                            || PlannerExemption.LOWER_RING.excuses(rings.applyAsInt(host) < rings.applyAsInt(other)),
+                    () -> "the new " + host + " tries " + value + " before " + other));
         }
+    }
+
+    /** The failure of a new host halts only additions. The waves must have come to rest. */
+    void requireThatNewHostsHoldNoOthers(List<String> behind) {
+        List<String> held = behind.stream().filter(host -> !isNew(host)).toList();
+        require(held.isEmpty() || !haveOnlyNewHostsFailed, () -> "a new host holds " + held);
     }
 
     void promiseCanaryPerKind() {
@@ -103,6 +146,7 @@ final class DeviceOracle {
     void receives(String host, Map<String, String> input) {
         Map<String, String> old = devices.getOrDefault(host, Map.of());
         received.add(List.of(host, old));
+        haveOnlyNewHostsFailed &= isNew(host) || !ModelFleet.isBad(input);
         boolean isUnknown = !received.contains(List.<Object>of(host, input));
         if (isUnknown) {
             ringsOfWave.add(rings.applyAsInt(host));
@@ -120,6 +164,9 @@ final class DeviceOracle {
             if (ModelFleet.isBad(value, input) && !PlannerExemption.HARMED_HOST.excuses(ModelFleet.isBad(old))) {
                 harms(host, field, groups.getOrDefault(field + value, value));
             }
+            if (isNew(host)) {
+                requireSoundCanary(host, field, input);
+            }
             if (hasCanaryPerKind && isUnknown && !PlannerExemption.HARMED_HOST.excuses(ModelFleet.isBad(old))) {
                 requireOneCanaryPerKind(host, field, input);
             }
@@ -135,6 +182,7 @@ final class DeviceOracle {
                 .filter(other ->
                         value.equals(devices.getOrDefault(other, Map.of()).get(field)))
                 .filter(other -> ModelFleet.isBad(value, devices.getOrDefault(other, Map.of())))
+                .filter(other -> !PlannerExemption.NEW_HOST.excuses(isNew(other) && !isNew(host)))
                 .filter(other -> !PlannerExemption.JOINED_KIND.excuses(joined.contains(other)))
                 .filter(other -> !PlannerExemption.AWAITED_CORRECTION.excuses(
                         !value.equals(tree.getOrDefault(other, Map.of()).get(field))))

@@ -54,7 +54,7 @@ final class ModelFleet {
         devices.putAll(tree);
         passed.putAll(tree);
         previous = Map.copyOf(tree);
-        oracle = new DeviceOracle(tree, devices, this::ring, tolerance);
+        oracle = new DeviceOracle(tree, devices, passed, off, this::ring, tolerance);
         rules = new WaveRules(new WaveSizes(sizes), tolerance, excusesAbsent, "10m");
     }
 
@@ -311,6 +311,7 @@ final class ModelFleet {
 
     void switchOff(Collection<String> hosts) {
         off.addAll(hosts);
+        oracle.hostsAreOff();
         follow();
     }
 

@@ -9,6 +9,8 @@ enum PlannerExemption implements Exemption {
     HARMED_HOST("A host that has a bad value may get further ones."),
     JOINED_KIND(
             "A host that has a value may join the kind which it harms, and then needs a retry after the correction."),
+    LOWER_RING("A new host may be the canary of sound ones in a higher ring."),
+    NEW_HOST("A host that is not new may get a value with which a new one has failed."),
     AWAITED_CORRECTION("A host does not count as harmed by a value that the tree has taken from it.");
 
     private final String reason;

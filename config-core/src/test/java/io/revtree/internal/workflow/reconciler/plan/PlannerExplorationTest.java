@@ -38,6 +38,8 @@ class PlannerExplorationTest {
             set(0, 4, "b", REFUSED),
             set(0, 4, "a", DEADLY),
             set(0, 3, "b", HARMFUL + "/"),
+            set(4, 5, "c", REFUSED),
+            new Event("a=4 for all", fleet -> fleet.set(List.copyOf(fleet.tree.keySet()), "a", "4")),
             new Event("remove", fleet -> fleet.commit(() -> fleet.tree.remove("h000"))),
             new Event("revert", ModelFleet::revert),
             new Event("retry", fleet -> fleet.retry(List.copyOf(fleet.tree.keySet()))),
@@ -119,7 +121,7 @@ class PlannerExplorationTest {
         int to = Math.min(size + 3, from + List.of(1, 1, 5, size).get(random.nextInt(4)));
         String kind =
                 random.nextInt(4) > 0 ? "v" : List.of(REFUSED, HARMFUL, DEADLY).get(random.nextInt(3));
-        return switch (random.nextInt(18)) {
+        return switch (random.nextInt(19)) {
             case 0, 1, 2, 3 ->
                 set(
                         from,
@@ -133,8 +135,14 @@ class PlannerExplorationTest {
                 new Event(
                         "script " + kind + " for " + from + ".." + (to - 1),
                         fleet -> fleet.script(hosts(from, Math.min(to, from + 8)), "a", kind + step));
-            case 10 -> new Event("rescue", fleet -> fleet.set(fleet.with("!"), "a", step % 2 == 0 ? "0" : "v" + step));
-            default -> EVENTS.get(random.nextInt(7, EVENTS.size()));
+            case 10 ->
+                set(
+                        size + step % 3,
+                        size + 3,
+                        "b",
+                        List.of(REFUSED, HARMFUL, DEADLY, "v").get(step % 4) + step);
+            case 11 -> new Event("rescue", fleet -> fleet.set(fleet.with("!"), "a", step % 2 == 0 ? "0" : "v" + step));
+            default -> EVENTS.get(random.nextInt(8, EVENTS.size()));
         };
     }
 
@@ -143,6 +151,7 @@ class PlannerExplorationTest {
         try {
             history.forEach(event -> event.action.accept(fleet));
             fleet.run();
+            fleet.oracle.requireThatNewHostsHoldNoOthers(fleet.behind());
             fleet.correct("good");
             fleet.switchOn(fleet.off);
             fleet.run();

@@ -697,6 +697,51 @@ class PlannerTest {
     }
 
     @Test
+    void aNewHostIsTheCanaryOnlyIfNoSoundOneIsPresent() {
+        fleet.switchOff(ALL);
+        fleet.set(hosts(0, 21), "a", "1");
+        assertThat(fleet.wave()).containsExactly("h020");
+    }
+
+    @Test
+    void aNewHostIsNotTheCanaryOfItsKind() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false).withKinds("x", "y");
+        fleet.set(hosts(20, 21), KINDS, "y");
+        fleet.set(hosts(0, 21), "a", HARMFUL_FOR_Y);
+        fleet.run();
+        assertThat(fleet.with(HARMFUL_FOR_Y)).contains("h001").doesNotContain("h020");
+    }
+
+    @Test
+    void theHaltOfANewHostHoldsOtherAdditionsAndSurvivesFurtherFailures() {
+        fleet.set(hosts(20, 21), "b", REFUSED);
+        fleet.run();
+        fleet.set(hosts(21, 22), "b", "1");
+        fleet.set(hosts(0, 22), "a", "1");
+        assertThat(fleet.run()).containsExactly(1, 2, 17, 1);
+        assertThat(fleet.behind()).containsExactly("h021");
+        assertThat(fleet.state.halts()).extracting(Halt::number).containsExactly(1L);
+    }
+
+    @Test
+    void aNewHostSharesNoCheckWithOthers() {
+        fleet.set(hosts(20, 21), "b", HARMFUL);
+        fleet.set(ALL, "a", "1");
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+    }
+
+    @Test
+    void aFailedNewHostHoldsNoRingThroughOtherNewOnes() {
+        fleet = fleet(3, 0, false);
+        fleet.set(hosts(22, 23), "b", REFUSED);
+        fleet.run();
+        fleet.retry(hosts(22, 23));
+        fleet.set(hosts(19, 23), "a", "1");
+        assertThat(fleet.wave()).containsExactly("h019");
+    }
+
+    @Test
     void steadyCommitsInOneRingStarveNoOther() {
         fleet = fleet(2, 0, false);
         fleet.set(ALL, "a", "1");
