@@ -83,7 +83,7 @@ class PageConcurrencyIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             browser.run("""
-                    const {revert} = await import('/page/editing/revert.js');
+                    const {revert} = await import('/page/changes/revert.js');
                     const {preview} = await import('/page/editing/preview.js');
                     const caller = await (await import('/page/client/api.js')).getCaller();
                     const page = {caller, branch: 'main', again() {}, go() {}, preview: (change) => preview(page, change)};

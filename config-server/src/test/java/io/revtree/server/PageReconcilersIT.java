@@ -12,6 +12,8 @@ import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Target;
 import io.revtree.reconciler.WaveCheck;
+import io.revtree.service.access.Grant;
+import io.revtree.service.access.Protection;
 import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -242,8 +244,9 @@ class PageReconcilersIT {
                         .check(check)
                         .start(this::push);
                 Browser browser = Browser.open(network.server)) {
-            browser.resize(1100, 700);
-            root.setField("/adapters/xgs", "vendor", "Lumen");
+            browser.resize(1100, 820);
+            root.with(CommitOptions.standard().author("Ben").message("Change the vendor"))
+                    .setField("/adapters/xgs", "vendor", "Lumen");
             logIn(browser, Role.ADMIN, "/reconcilers");
             browser.find(".waves [aria-current]", "waits for the check");
             browser.find(".pending-targets", "waits for its wave");
@@ -255,11 +258,12 @@ class PageReconcilersIT {
             browser.find(".waves .checking", "2 of 2 applied");
             verdicts.release();
 
-            browser.find(".rollout samp", "<olt-03> loses");
-            browser.find(".causes", SECOND);
+            browser.find(".halt samp", "<olt-03> loses");
+            browser.find(".halt a", SECOND);
+            browser.find(".halt button", "Undo 1 commit");
             browser.find(".warning", push.name() + " is halted");
             assertThat(browser.violations()).isEmpty();
-            browser.find(".rollout .causes", "The halt holds every change of");
+            browser.find(".halt", "7 further targets, and every later change of /adapters");
             PagePicturesIT.take(browser, "rollout.png");
 
             browser.find("button", "Send all now").click();
@@ -270,6 +274,189 @@ class PageReconcilersIT {
                             + root.head().commit().id().toString().substring(0, 7));
             browser.find(".counts", "10 of 10 applied");
             browser.awaitGone(".waves");
+        }
+    }
+
+    /** Starts a reconciler with waves on a branch, and waits until all targets are applied. Its devices refuse a VLAN above 4000. */
+    private static Reconciler startWithWaves(ConfigRoot root, String branch) throws InterruptedException {
+        Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                .branch(branch)
+                .waves("1,100%")
+                .start(target -> {
+                    if (target.view().get(target.path(), Device.class).getVlan() > 4000) {
+                        throw new PermanentFailure(MARKUP);
+                    }
+                });
+        assertThat(root.reconcilers()
+                        .await("push", branch, Duration.ofMinutes(1))
+                        .isComplete())
+                .isTrue();
+        return push;
+    }
+
+    /** Lets the first device fail with two commits in one call. */
+    private static void commitTwoSuspects(ConfigRoot root, String branch) {
+        root.reconcilers().pause("push", "Olga");
+        root.branch(branch)
+                .with(CommitOptions.standard().author("Ben").message("Note the <i>model</i>"))
+                .setField(FIRST, "model", "G5");
+        root.branch(branch)
+                .with(CommitOptions.standard().author("Carla").message("Renumber"))
+                .setField(FIRST, "vlan", 4010);
+        root.reconcilers().resume("push");
+    }
+
+    @Test
+    void aHaltNamesItsSuspectsAndItsButtonEndsIt() throws Exception {
+        try (Reconciler push = startWithWaves(root, "main");
+                Browser browser = Browser.open(network.server)) {
+            commitTwoSuspects(root, "main");
+            logIn(browser, Role.WRITE, "/overview");
+            browser.find(".stoppage", push.name() + ": halted roll-out");
+            browser.find(".stoppage a", "See the remedies").click();
+
+            browser.find(".halt button", "Undo 2 commits");
+            assertThat(browser.find(".halt").getText())
+                    .containsSubsequence(
+                            "Failed", FIRST, MARKUP, "Suspects", "Renumber", "Carla", "<i>model</i>", "Ben");
+            assertThat(browser.find(".remedies code").getText()).matches("revtree revert \\w{12} \\w{12}");
+            browser.find(".pending-targets button", "Retry");
+            assertThat(browser.find(".reconciler").getText()).doesNotContain("Retry all");
+            assertThat(browser.violations()).isEmpty();
+            assertThat(browser.violationsInTheDark()).isEmpty();
+
+            browser.find(".halt button").click();
+            browser.find("dialog", "Undo 2 commits");
+            browser.commit();
+            browser.awaitGone(".halt");
+            browser.find(".counts", "3 of 3 applied");
+            Device device = root.refresh().get(FIRST, Device.class);
+            assertThat(device.getVlan()).isEqualTo(1);
+            assertThat(device.getModel()).isEmpty();
+        }
+    }
+
+    @Test
+    void aFailedCheckShowsTheCommitThatPassedApartFromTheSuspect() throws Exception {
+        start().close();
+        WaveCheck check = targets -> {
+            if (root.refresh().get(FIRST, Device.class).getVlan() == 300) {
+                throw new IOException("no traffic");
+            }
+        };
+        try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                        .waves("1,100%")
+                        .check(check)
+                        .start(this::push);
+                Browser browser = Browser.open(network.server)) {
+            setVlan(FIRST, 200);
+            assertThat(root.reconcilers()
+                            .await(push.name(), "main", Duration.ofMinutes(1))
+                            .isComplete())
+                    .isTrue();
+            setVlan(FIRST, 300);
+            logIn(browser, Role.READ, "/reconcilers");
+
+            assertThat(browser.find(".halt").getText())
+                    .containsSubsequence("no traffic", "Suspect", "VLAN 300", "Passed before", "VLAN 200")
+                    .containsSubsequence("revtree revert", "revtree retry");
+            assertThat(browser.all("main button")).isEmpty();
+        }
+    }
+
+    @Test
+    void theButtonOfAHaltRevertsOnTheBranchOfItsReconciler() throws Exception {
+        root.branch("lab", "main");
+        String main = root.head().commit().id().toString();
+        try (Reconciler push = startWithWaves(root, "lab");
+                Browser browser = Browser.open(network.server)) {
+            commitTwoSuspects(root, "lab");
+            logIn(browser, Role.WRITE, "/reconcilers");
+
+            browser.find(".halt button", "Undo 2 commits").click();
+            browser.find("dialog footer", "Commits to lab");
+            browser.commit();
+
+            browser.awaitGone(".halt");
+            assertThat(browser.address()).isEqualTo("/reconcilers?branch=lab&name=" + push.name());
+            assertThat(root.refresh().commit().id().toString()).isEqualTo(main);
+        }
+    }
+
+    @Test
+    void theButtonOfAHaltRollsBackACommitThatWaits() throws Exception {
+        try (Reconciler push = startWithWaves(root, "main");
+                Browser browser = Browser.open(network.server)) {
+            root.with(CommitOptions.standard().deadline(new Deadline(Duration.ofHours(1), null)))
+                    .setField(FIRST, "vlan", 4010);
+            logIn(browser, Role.ADMIN, "/reconcilers?name=" + push.name());
+
+            browser.find(".remedies code", "revtree rollback");
+            browser.find(".halt button", "Take back").click();
+
+            browser.find(".deadline", "Taken back");
+            browser.awaitGone(".halt");
+        }
+    }
+
+    @Test
+    void theButtonOfAHaltKeepsToRightsAndReviews(@TempDir Path folder) throws Exception {
+        try (GuardedNetwork guarded = new GuardedNetwork(folder);
+                Reconciler push = startWithWaves(guarded.root, "main")) {
+            commitTwoSuspects(guarded.root, "main");
+            guarded.enforce(
+                    Map.of(
+                            "anna", List.of(Grant.reading("/**"), Grant.writing("/devices/**")),
+                            "rita", List.of(Grant.reading("/**")),
+                            "otto", List.of(Grant.reading("/**"), Grant.writing("/adapters/**")),
+                            "paul", List.of(Grant.writing("/devices/**"))),
+                    new Protection("main", List.of("/devices/**"), 1));
+            String place = "/reconcilers?name=" + push.name();
+            for (String name : List.of("rita", "otto")) {
+                try (Browser browser = guarded.logIn(name, Role.WRITE, place)) {
+                    browser.find(".remedies code", "--propose");
+                    browser.reload(); // the rights are then read before the halt is drawn
+                    browser.find(".remedies code", "--propose");
+                    assertThat(browser.all("main button")).as(name).isEmpty();
+                }
+            }
+            try (Browser paul = guarded.logIn("paul", Role.WRITE, place)) {
+                paul.find(".reconciler .warning", "an admin sees why");
+                assertThat(paul.all(".halt")).isEmpty();
+            }
+            try (Browser anna = guarded.logIn("anna", Role.WRITE, place)) {
+                anna.find(".halt button", "Undo 2 commits").click();
+                anna.find("dialog button.main", "Propose change").click();
+                anna.find(".verdict", "Needs 1 approval");
+                assertThat(anna.find(".review .changes").getText()).contains(FIRST, "vlan", "model");
+            }
+            assertThat(guarded.vlan(FIRST)).isEqualTo(4010);
+        }
+    }
+
+    @Test
+    void wavesHaveTheirPositionsAndQueuedTargetsNameTheOpenOne() throws Exception {
+        start().close();
+        try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                        .waves("1,10%,100%")
+                        .soak(Duration.ofHours(1))
+                        .start(this::push);
+                Browser browser = Browser.open(network.server)) {
+            root.setField("/adapters/xgs", "vendor", "Lumen");
+            logIn(browser, Role.ADMIN, "/reconcilers?name=" + push.name());
+            browser.find(".waves [aria-current]", "soaks");
+            // Ten percent of three targets add none to the canary.
+            browser.find(".waves .later", "Wave 3");
+
+            browser.find("button", "Pass wave 1").click();
+            browser.find("dialog button", "Pass the wave").click();
+            browser.find(".waves [aria-current]", "2 of 2 applied");
+            setVlan(FIRST, 300);
+            browser.find(".queue", "The next roll-out begins after wave 3 of roll-out 1, which soaks until");
+            browser.find("button", "Pass wave 3").click();
+            browser.find("dialog", "Pass wave 3 of roll-out 1?");
+            browser.find("dialog button", "Pass the wave").click();
+            browser.find(".rollout", "Roll-out 2");
         }
     }
 

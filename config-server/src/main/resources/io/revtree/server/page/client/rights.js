@@ -109,7 +109,7 @@ export async function rightsAtEach(page, paths, branch = page.branch) {
 /**
  * Returns whether the user may write the places of all changes, as undoing them requires.
  * @param {Page} page
- * @param {Change[]} changes
+ * @param {{path: string}[]} changes
  */
 export async function mayWriteAll(page, changes, branch = page.branch) {
   if (!page.caller.has_rules) return page.caller.can_write;

@@ -7,10 +7,10 @@ import {copy, entered, problemLine, submitted} from '../widgets/dom.js';
 import {commitLink, exactTime, firstLine, HIDDEN_COMMIT, isHidden, time} from '../widgets/values.js';
 import {changes} from '../changes/changes.js';
 import {summary} from '../changes/steps.js';
+import {revert} from '../changes/revert.js';
 import {commitMarks, followArrivals} from '../workflows/marks.js';
 import {commitStatus} from '../workflows/reconcilers.js';
 import {putBackOf} from '../editing/put-back.js';
-import {revert} from '../editing/revert.js';
 
 /** How many changes of each commit are read for its summary. */
 const CHANGES = 20;

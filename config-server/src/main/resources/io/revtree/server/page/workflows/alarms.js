@@ -15,7 +15,11 @@ export const stoppages = ({name, instance, problem, paused, rollouts}) =>
       why: instance ? '' : 'changes do not reach its targets until an instance is started',
     },
     {words: `${name} is paused`, why: paused ?? ''},
-    {words: `a roll-out of ${name} is halted`, why: rollouts?.halted ?? ''},
+    {
+      words: `a roll-out of ${name} is halted`,
+      why: rollouts?.halts.map(({title}) => `halted ${title}`).join('; ') || (rollouts?.halted ?? ''),
+      isExplained: !!rollouts?.halts.length,
+    },
   ].filter(({why}) => why);
 
 /** @param {'failing' | 'drifted' | 'due' | 'applied' | 'targets'} kind */

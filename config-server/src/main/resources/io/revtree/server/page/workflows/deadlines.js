@@ -284,6 +284,17 @@ function actions(status) {
   ${button('Take back', 'danger', () => decide(commit, '/v1/rollback'))}`;
 }
 
+/**
+ * Shows the banner's button that takes a commit back, for another place. The banner shows the outcome.
+ * @param {string} commit
+ */
+export function rollbackButton(commit) {
+  const status = rows.get(commit)?.status;
+  return status?.state === 'WAITING' && status.may_decide
+    ? html`<button class="main" @click=${() => decide(commit, '/v1/rollback')}>Take back</button>`
+    : nothing;
+}
+
 /** @param {Row} row */
 function line(row) {
   const {status, fault} = row;

@@ -8,6 +8,7 @@ import {counts, groupCards} from '../changes/groups.js';
 import {alarms, isUnknown, stoppages, total} from './alarms.js';
 import {deadlineList, deadlineNews} from './deadlines.js';
 import {failureCard} from './failure-groups.js';
+import {remediesLink} from './halts.js';
 import {openProposals, proposalRow, refreshing} from './proposals.js';
 import {poll, showStatus, status} from './status.js';
 
@@ -44,9 +45,10 @@ function headline(page) {
     </p>
     ${status.reconcilers.flatMap((one) =>
       stoppages(one).map(
-        ({why}) =>
+        ({why, isExplained}) =>
           html`<p class="stoppage">
-            <a href=${places.link('/reconcilers', {name: one.name})}>${one.name}</a>: <bdi>${withoutColours(why)}</bdi>
+            <a href=${places.link('/reconcilers', {name: one.name})}>${one.name}</a>:
+            <bdi>${withoutColours(why)}</bdi>${isExplained ? html`. ${remediesLink(one.name)}` : nothing}
           </p>`,
       ),
     )}

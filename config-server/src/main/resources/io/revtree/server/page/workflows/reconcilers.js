@@ -6,6 +6,7 @@ import * as places from '../client/places.js';
 import {covers, rightsAtEach} from '../client/rights.js';
 import '../widgets/keyed-list.js';
 import {absentLines, furtherAbsent, readAbsent} from './absent.js';
+import {allowedReverts, haltsOf, isRetryAdvised, remediesLink, resumeRevert} from './halts.js';
 import {arrivalsOf, followArrivals, mark, ownTargets, progress, span, tally} from './marks.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
@@ -15,6 +16,8 @@ import {rolloutsOf} from './waves.js';
 const TARGETS = 50;
 
 /** @typedef {Items<TargetStatus & {mayRetry: boolean}> & {absent: import('./absent.js').Absent}} Pending the targets that are not applied, or absent */
+
+/** @typedef {{targets: Map<string, Pending | null>, reverts: Set<string>}} Details the data that the view reads beside the status */
 
 /**
  * Shows the link to the view with the most urgent news of the page's branch; nothing in a tree without reconcilers.
@@ -63,7 +66,10 @@ export const warnings = (page) =>
       const link = reconcilerLink(name);
       if (instance && !paused && !problem) {
         return rollouts?.halted
-          ? html`<p class="warning" role="status"><b>${link} is halted.</b> Changes may not reach its targets.</p>`
+          ? html`<p class="warning" role="status">
+              <b>${link} is halted.</b> Changes may not reach its targets.
+              ${rollouts.halts.length ? remediesLink(name) : nothing}
+            </p>`
           : nothing;
       }
       return html`<p class="warning ${instance && !problem ? '' : 'grave'}" role="status">
@@ -151,8 +157,9 @@ function targetList(page, {name, branch}, pending, after) {
  * @param {Reconciler} reconciler
  * @param {Pending | null | undefined} pending
  * @param {string} after
+ * @param {Set<string>} reverts the commands of the halts' reverts that the user may make
  */
-function card(page, reconciler, pending, after) {
+function card(page, reconciler, pending, after, reverts) {
   const {name, pattern, branch, instance, last_seen, paused, problem, failing, drifted, oldest_due} = reconciler;
   return html`<section class="panel reconciler" aria-label=${name}>
     <div class="head">
@@ -164,7 +171,7 @@ function card(page, reconciler, pending, after) {
       >
       <div class="actions">
         ${
-          failing + drifted && pending?.items.some(({mayRetry}) => mayRetry)
+          failing + drifted && isRetryAdvised(reconciler) && pending?.items.some(({mayRetry}) => mayRetry)
             ? html`<button @click=${operate(page, name, 'retry', {all: 'true'})}>
                 Retry all ${drifted ? (failing ? 'failing and drifted' : 'drifted') : 'failing'}
               </button>`
@@ -189,8 +196,7 @@ function card(page, reconciler, pending, after) {
           </p>`
     }
     ${problem ? html`<p class="warning grave">${problem}</p>` : nothing}
-    ${paused ? html`<p class="warning">${withoutColours(paused)}</p>` : nothing}
-    ${reconciler.rollouts?.halted ? html`<p class="warning grave">${withoutColours(reconciler.rollouts.halted)}</p>` : nothing}
+    ${paused ? html`<p class="warning">${withoutColours(paused)}</p>` : nothing} ${haltsOf(page, reconciler, reverts)}
     <p class="summary counts">
       ${meter(reconciler.applied, reconciler.targets)}
       <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>
@@ -228,12 +234,15 @@ export async function reconcilersView(page, url) {
     ];
   };
   await poll();
-  const feed = await follow(
-    null,
-    `pending ${only} ${after}`,
-    async (/** @type {Map<string, Pending | null> | undefined} */ earlier) =>
-      new Map(await Promise.all(chosen().map((one) => pending(one, earlier?.get(one.name))))),
-  );
+  /** @type {(earlier?: Details) => Promise<Details>} */
+  const read = async (earlier) => {
+    const [reverts, targets] = await Promise.all([
+      allowedReverts(page, chosen()),
+      Promise.all(chosen().map((one) => pending(one, earlier?.targets.get(one.name)))),
+    ]);
+    return {reverts, targets: new Map(targets)};
+  };
+  const feed = await follow(null, `pending ${only} ${after}`, read);
   const none = () =>
     html`<div class="panel blank">
       ${
@@ -243,14 +252,15 @@ export async function reconcilersView(page, url) {
               <p>A reconciler brings nodes to their devices; <code>revtree reconcile</code> starts one.</p>`
       }
     </div>`;
-  /** @param {Map<string, Pending | null>} targets */
-  const cards = (targets) =>
+  /** @param {Details} details */
+  const cards = ({targets, reverts}) =>
     keyed(
-      chosen().map((one) => [one.name, card(page, one, targets.get(one.name), after)]),
+      chosen().map((one) => [one.name, card(page, one, targets.get(one.name), after, reverts)]),
       'reconcilers',
     );
   return {
     title: 'Reconcilers',
+    start: () => resumeRevert(page, url),
     content: html`<div class="head">
         <h1 tabindex="-1">Reconcilers</h1>
         ${chosen().length < status.reconcilers.length ? html`<a href=${places.link('/reconcilers')}>Show all</a>` : nothing}

@@ -1,6 +1,7 @@
 // The roll-outs of a reconciler: a picture of their waves, what each waits for, and the buttons with which an admin steers them.
+// People see the positions of waves in the policy's sizes, which are the `steps` of a roll-out.
 import {html, nothing} from '../lit/lit-html.js';
-import {number, some, withoutColours} from '../data/texts.js';
+import {number, some} from '../data/texts.js';
 import {send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {ask} from '../widgets/question.js';
@@ -58,21 +59,22 @@ export function freeButton(page, name, path) {
  * @param {string} name
  * @param {Rollout} rollout
  */
-function passButton(name, {number: rollout, wave, waves, phase}) {
-  const next = waves[wave];
+function passButton(name, {number: rollout, wave, waves, steps, phase}) {
+  const position = steps.find(({present}) => present)?.wave;
+  const next = waves[wave]; // it may have the same position
   const content = () =>
     html`<p>
       The wave passes without its soak and its check.
-      ${next ? `The next one has ${some(next.targets, 'target')}.` : 'The roll-out ends.'}
+      ${next ? `The roll-out goes on with ${some(next.targets, 'target')}.` : 'The roll-out ends.'}
     </p>`;
   const question = {
-    title: `Pass wave ${wave} of roll-out ${rollout}?`,
+    title: `Pass wave ${position} of roll-out ${rollout}?`,
     action: 'Pass the wave',
     isDanger: phase === 'HALTED',
     content,
     submit: () => steer(name, 'next', {rollout, wave}),
   };
-  return html`<button class="small" @click=${() => ask(question)}>Pass wave ${wave}</button>`;
+  return html`<button class="small" @click=${() => ask(question)}>Pass wave ${position}</button>`;
 }
 
 /**
@@ -80,7 +82,7 @@ function passButton(name, {number: rollout, wave, waves, phase}) {
  * @param {Reconciler} reconciler
  * @param {Rollout} rollout
  */
-function outlook({instance, paused}, {phase, until, reason}) {
+function outlook({instance, paused, rollouts}, {phase, until, reason}) {
   if (phase === 'HALTED') return html`${mark('STOPPED', 'halted')} ${reason}`;
   if (!instance) return mark('PAUSED', 'waits for an instance');
   if (phase === 'CHECKING') return mark('RUNNING', until ? 'waits for its agents' : 'waits for the check');
@@ -88,7 +90,7 @@ function outlook({instance, paused}, {phase, until, reason}) {
   const coming = (event) => (until && secondsUntil(until) > 0 ? html`${event} in ${span(until)}` : nothing);
   if (phase === 'SOAKING') return html`${mark('RUNNING', 'soaks')} ${coming('ends')}`;
   if (phase === 'CLOSED') return html`${mark('PAUSED', 'window closed')} ${coming('opens')}`;
-  if (!paused && !until) return mark('DUE', 'waits for its turn');
+  if (!paused && !until) return mark('DUE', rollouts?.open_wave ? 'waits for the open wave' : 'waits for its turn');
   return paused ? mark('PAUSED') : html`${mark('RUNNING', 'calls')} ${coming('times out')}`;
 }
 
@@ -102,26 +104,28 @@ const results = (targets, applied, failed) =>
     : html`${number(applied)} of ${number(targets)} applied${failed ? html`, <b>${number(failed)} failed</b>` : nothing}`;
 
 /**
- * Shows one wave, or the sum of several.
+ * Shows one step, or the sum of several.
  * @param {Reconciler} reconciler
  * @param {Rollout} rollout
- * @param {number[]} range the numbers of the first and the last wave
+ * @param {number[]} range the index of the first step, and that behind the last
  */
-function waveCard(reconciler, rollout, [first, last]) {
-  const waves = rollout.waves.slice(first - 1, last);
+function waveCard(reconciler, rollout, [from, to]) {
+  const steps = rollout.steps.slice(from, to);
+  const [first, last, previous] = [steps[0], rollout.steps[to - 1], rollout.steps[from - 1]];
   /** @param {'targets' | 'applied' | 'failed'} kind */
-  const sum = (kind) => waves.reduce((all, wave) => all + wave[kind], 0);
+  const sum = (kind) => steps.reduce((all, step) => all + step[kind], 0);
   // One failure among 100,000 must stay visible.
   /** @param {'applied' | 'failed'} kind */
   const share = (kind) => (sum(kind) ? Math.max(2, (100 * sum(kind)) / sum('targets')) : 0);
-  const [isPresent, isLater] = [first === rollout.wave, first > rollout.wave];
+  const [isPresent, isLater] = [first.present, rollout.steps.slice(0, from).some(({present}) => present)];
+  const awaited = () => `waits for wave ${previous.wave}${previous.value ? ` (${previous.value})` : ''}`;
   return html`<li
     class=${isLater ? 'later' : isPresent ? rollout.phase.toLowerCase() : ''}
     aria-current=${isPresent ? 'step' : nothing}
   >
     <p>
-      <b>${first === last ? `Wave ${first}` : `Waves ${first}–${last}`}</b>
-      ${first === last && waves[0].value ? html`<code><bdi>${waves[0].value}</bdi></code>` : nothing}
+      <b>${first.wave === last.wave ? `Wave ${first.wave}` : `Waves ${first.wave}–${last.wave}`}</b>
+      ${first === last && first.value ? html`<code><bdi>${first.value}</bdi></code>` : nothing}
     </p>
     <svg aria-hidden="true">
       <rect width="${share('applied')}%" height="100%" />
@@ -129,7 +133,7 @@ function waveCard(reconciler, rollout, [first, last]) {
     </svg>
     <p>${isLater ? some(sum('targets'), 'target') : results(sum('targets'), sum('applied'), sum('failed'))}</p>
     <p class="facts">
-      ${isLater ? `waits for wave ${first - 1}` : isPresent ? outlook(reconciler, rollout) : sum('applied') ? mark('APPLIED', 'passed') : 'ended'}
+      ${isLater ? awaited() : isPresent ? outlook(reconciler, rollout) : sum('applied') ? mark('APPLIED', 'passed') : 'ended'}
     </p>
   </li>`;
 }
@@ -140,12 +144,11 @@ function waveCard(reconciler, rollout, [first, last]) {
  * @param {Rollout} rollout
  */
 function picture(page, reconciler, rollout) {
-  const {wave, waves, causes, error, last, carries, held_places, held} = rollout;
-  const [from, to] = [Math.max(1, wave - WAVES_BEFORE), Math.min(waves.length, wave + WAVES_AFTER)];
-  const near = Array.from({length: to - from + 1}, (_, i) => [from + i, from + i]);
-  const ranges = [[1, from - 1], ...near, [to + 1, waves.length]].filter(([first, end]) => first <= end);
-  const onBranch = {branch: reconciler.branch === page.caller.branch ? '' : reconciler.branch};
-  const further = waves[wave - 1].failed - causes.length;
+  const {steps, phase, last, carries, held} = rollout;
+  const present = steps.findIndex((step) => step.present);
+  const [from, to] = [Math.max(0, present - WAVES_BEFORE), Math.min(steps.length, present + 1 + WAVES_AFTER)];
+  const near = Array.from({length: to - from}, (_, i) => [from + i, from + i + 1]);
+  const ranges = [[0, from], ...near, [to, steps.length]].filter(([first, end]) => first < end);
   return html`<div class="rollout">
     <p class="summary">
       <b>Roll-out ${rollout.number}</b>
@@ -160,10 +163,19 @@ function picture(page, reconciler, rollout) {
     <ol class="waves">
       ${ranges.map((range) => waveCard(reconciler, rollout, range))}
     </ol>
-    ${causes.length ? html`<p class="facts causes">Halted at ${causes.map((path, i) => html`${i ? ', ' : nothing}<a href=${places.href(path, '', onBranch)}><bdi>${path}</bdi></a>`)}${further > 0 ? ` and ${number(further)} more` : nothing}</p>` : nothing}
-    ${held_places.length ? html`<p class="facts causes">The halt holds every change of ${names(held_places)}: ${some(held, 'further target')}</p>` : held ? html`<p class="facts causes">A halt holds ${some(held, 'target')} of it</p>` : nothing}
-    ${error ? html`<div class="error"><small>The check</small><samp dir="auto" tabindex="0">${withoutColours(error)}</samp></div>` : nothing}
+    ${held && phase !== 'HALTED' ? html`<p class="facts waits">A halt holds ${some(held, 'target')} of it.</p>` : nothing}
   </div>`;
+}
+
+/**
+ * Tells which wave the queued targets and the other roll-outs wait for.
+ * @param {NonNullable<Reconciler['rollouts']>} rollouts
+ */
+function queue({queued, open, open_wave}) {
+  if (!open_wave || (!queued && open.length < 2)) return nothing;
+  return html`<span class="facts queue"
+    >${queued ? 'The next roll-out begins after' : 'The open wave is'} <bdi>${open_wave}</bdi>.</span
+  >`;
 }
 
 /**
@@ -185,5 +197,6 @@ export function rolloutsOf(page, reconciler) {
         ${canStop ? html`<button class="small" @click=${page.action(() => steer(name, 'stop'))}>Stop</button>` : nothing}
         ${held ? freeButton(page, name, '/') : nothing}
       </span>
+      ${queue(rollouts)}
     </p>`;
 }
