@@ -50,7 +50,7 @@ class ErrorTextsTest {
             "StoreAddress"); // shows a URL as the user gave it
 
     /** The classes that write a part of a commit's message in a fixed form, and read it again, since no other field is stored for it. */
-    private static final Set<String> OF_STORED_MESSAGES = Set.of("Listing", "UndoTrailer");
+    private static final Set<String> OF_STORED_MESSAGES = Set.of("Listing", "RevertCheck", "UndoTrailer");
 
     private static final String SOURCE =
             "(?:\\b(?:getMessage|getLocalizedMessage|getDescription|problem|reason|remedy)\\(\\)|\"detail\")";

@@ -10,6 +10,7 @@ import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.CommitOptions;
+import io.revtree.MergeChoice;
 import io.revtree.Retention;
 import io.revtree.campus.Site;
 import io.revtree.reconciler.PermanentFailure;
@@ -88,6 +89,41 @@ class HaltRemediesTest {
             fleet.callsIn(5);
 
             assertThat(ids(halt().suspects())).containsExactly(last, bad);
+        });
+    }
+
+    @Test
+    void anEarlierRemedyThatHasBroughtABadValueBackIsNotReverted() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.reconcilers().pause(PUSH, "olga");
+            String hidden = fleet.setVlan("s0", REFUSED);
+            List<String> later = List.of(fleet.setVlan("s0", 2), fleet.setMtu(HARMFUL));
+            fleet.root().prepareRevert(later, conflict -> MergeChoice.LEAVE).submit();
+            fleet.reconcilers().resume(PUSH);
+            fleet.callsIn(5);
+
+            assertThat(commands()).containsExactly(revert(hidden));
+            assertRecoversByOnePaste();
+        });
+    }
+
+    @Test
+    void aRevertOfSeveralCommitsIsTakenBackOnlyWhereItHasFailed() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.reconcilers().pause(PUSH, "olga");
+            fleet.setVlan("s5", REFUSED);
+            String good = fleet.setVlan("s5", 2);
+            fleet.reconcilers().resume(PUSH);
+            fleet.callsIn(30);
+            fleet.root()
+                    .prepareRevert(List.of(good, fleet.setMtu(HARMFUL)), conflict -> MergeChoice.LEAVE)
+                    .submit();
+            fleet.callsIn(30);
+
+            assertThat(halt().note()).endsWith("would bring back all the commits that it has reverted");
+            assertThat(operator.pasteFirst().command()).startsWith("restore " + path("s5"));
+            fleet.callsIn(30);
+            assertThat(fleet.devices).containsEntry("s5", new StagedFleet.Config(2, 1500));
         });
     }
 

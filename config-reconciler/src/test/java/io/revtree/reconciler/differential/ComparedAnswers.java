@@ -62,7 +62,7 @@ final class ComparedAnswers {
                 try {
                     members.add(member.getName() + "=" + of(member.getAccessor().invoke(record)));
                 } catch (ReflectiveOperationException e) {
-                    throw new AssertionError(e);
+                    throw new LinkageError(e.getMessage(), e);
                 }
             }
         }

@@ -86,7 +86,7 @@ public final class Notification {
         return with("count", count);
     }
 
-    /** Adds the roll-outs of a halt, its suspects and its first remedy. That is never cut, since the rest of a command would be another one. */
+    /** Adds the roll-outs of a halt, its suspects and its first first. That is never cut, since the rest of a command would be another one. */
     Notification explaining(RolloutHalt halt) {
         JsonArray rollouts = new JsonArray();
         halt.rollouts().stream().limit(ROLLOUTS_MAX).forEach(rollouts::add);
@@ -106,11 +106,11 @@ public final class Notification {
         data.add("suspects", suspects);
         halt.remedies().stream()
                 .limit(1)
-                .filter(remedy -> remedy.command().length() <= COMMAND_CHARS_MAX
-                        && !INVISIBLE.matcher(remedy.command()).find())
-                .forEach(remedy -> {
-                    data.addProperty("remedy", "revtree " + remedy.command());
-                    with("remedy_purpose", remedy.purpose());
+                .filter(first -> first.command().length() <= COMMAND_CHARS_MAX
+                        && !INVISIBLE.matcher(first.command()).find())
+                .forEach(first -> {
+                    data.addProperty("remedy", "revtree " + first.command());
+                    with("remedy_purpose", first.purpose());
                 });
         return with("suspect_count", halt.suspects().size());
     }

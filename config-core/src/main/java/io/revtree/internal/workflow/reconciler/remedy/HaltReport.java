@@ -12,6 +12,7 @@ import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.HaltText;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
+import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
 import io.revtree.internal.workflow.reconciler.report.HaltedTargets;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
@@ -34,18 +35,11 @@ public final class HaltReport {
     private static final int PATHS_MAX = 3;
     private static final int SUBJECT_CHARS_MAX = 200;
 
-    /** The searches that all halts of one report share. */
-    record Tools(
-            LedgerRecords records,
-            Timeline timeline,
-            SuspectSearch search,
-            RevertCheck check,
-            RemedyCommands commands,
-            Set<Long> unconfirmed) {}
-
     private final LedgerRecords records;
     private final Timeline timeline;
-    private final Tools tools;
+    private final SuspectSearch search;
+    private final RevertCheck check;
+    private final RemedyCommands commands;
 
     public HaltReport(Repository repository, String name, LedgerReport report, BranchFacts facts) {
         this.records = report.records();
@@ -53,13 +47,10 @@ public final class HaltReport {
         String branch = records.settings().branch();
         boolean isDefault = branch.equals(TreeSettings.BRANCH)
                 && branch.equals(repository.settings().branch());
-        this.tools = new Tools(
-                records,
-                timeline,
-                new SuspectSearch(records, timeline),
-                new RevertCheck(repository, timeline, facts.patterns()),
-                new RemedyCommands(name, isDefault ? List.of() : List.of("--branch", branch), records, timeline),
-                facts.unconfirmed());
+        this.search = new SuspectSearch(records, timeline);
+        this.check = new RevertCheck(repository, timeline, facts);
+        this.commands =
+                new RemedyCommands(name, isDefault ? List.of() : List.of("--branch", branch), records, timeline);
     }
 
     /** Explains a halt. A damaged history costs it its commits and its remedies, but must not hide the halt. */
@@ -76,9 +67,9 @@ public final class HaltReport {
         Halt halt = targets.halt();
         NavigableSet<Long> suspects = targets.failed().isEmpty() && !halt.isStop()
                 ? SuspectSearch.commitsOf(halt.changes().values().stream())
-                : tools.search.received(targets.failed()).sequences();
+                : search.behind(targets.failed(), RolloutTarget::failedWith).sequences();
         NavigableSet<Long> passedBefore =
-                tools.search.passedBefore(halt.cause() == Halt.Cause.CHECK_FAILED ? targets.failed() : List.of());
+                search.passedBefore(halt.cause() == Halt.Cause.CHECK_FAILED ? targets.failed() : List.of());
         passedBefore.removeAll(suspects);
         NavigableSet<Long> held =
                 SuspectSearch.commitsOf(targets.carriers().stream().flatMap(target -> target.changes().stream()));
@@ -88,7 +79,7 @@ public final class HaltReport {
                 summaries(suspects, RemedyChoice.REVERTED_MAX),
                 summaries(passedBefore, passedBefore.size()),
                 summaries(held, HELD_COMMITS_MAX),
-                new RemedyChoice(tools, targets).choose(passedBefore));
+                new RemedyChoice(search, check, commands, targets).choose(passedBefore));
     }
 
     private RolloutHalt explanation(

@@ -53,11 +53,12 @@ record RemedyCommands(String reconciler, List<String> branchOption, LedgerRecord
                         .flatMap(List::stream));
     }
 
-    Remedy restore(ConfigPath node, long sequence) {
+    /** @param undone the commits that have edited the node since */
+    Remedy restore(ConfigPath node, long earlier, List<Long> undone) {
         return remedy(
-                "to give " + node + " its state from before " + shortId(sequence),
-                List.of(sequence),
-                Stream.concat(Stream.of("restore", node.toString(), shortId(sequence - 1)), branchOption.stream()));
+                "to take back every edit of " + node + " since " + shortId(earlier),
+                undone,
+                Stream.concat(Stream.of("restore", node.toString(), shortId(earlier)), branchOption.stream()));
     }
 
     /** The retry of one target ends its halt, and all failed targets of that halt are then called. {@code --all} would end other halts too. */

@@ -16,16 +16,23 @@ import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The tests that a command passes before it is recommended: it removes no target of any reconciler, and it has an effect. Not thread-safe. */
+/** The tests that a command passes before it is recommended. Above all, it removes no target of any reconciler. Not thread-safe. */
 final class RevertCheck {
+
+    /** The beginnings of the messages that the shell, the library and the page give to reverts. A commit has no other sign of being one. */
+    private static final Pattern REVERT = Pattern.compile("[Rr]evert ");
+
+    private static final Pattern REVERT_OF_SEVERAL = Pattern.compile("[Rr]evert [0-9a-f]{7,} [0-9a-f]{7}");
 
     /** The result of a revert that keeps later edits. */
     enum Outcome {
@@ -40,23 +47,42 @@ final class RevertCheck {
     private final Timeline timeline;
     private final CommitState head;
     private final List<TargetPattern> patterns;
-    private final Map<Long, Optional<String>> added = new HashMap<>();
+    private final Set<Long> unconfirmed;
 
-    RevertCheck(Repository repository, Timeline timeline, List<String> patterns) {
+    RevertCheck(Repository repository, Timeline timeline, BranchFacts facts) {
         this.repository = repository;
         this.timeline = timeline;
         this.head = timeline.head();
-        this.patterns = patterns.stream().map(TargetPattern::parse).toList();
+        this.patterns = facts.patterns().stream().map(TargetPattern::parse).toList();
+        this.unconfirmed = facts.unconfirmed();
     }
 
-    /** Returns a target that the revert or the rollback of a commit would remove; null for none. The new path of a move counts. */
+    boolean isUnconfirmed(long sequence) {
+        return unconfirmed.contains(sequence);
+    }
+
+    /** Returns whether a commit is a revert or a rollback. */
+    boolean isUndoing(long sequence) {
+        CommitState state = timeline.at(sequence);
+        return state != null
+                && (state.commit().rollsBack() > 0
+                        || REVERT.matcher(state.commit().message()).lookingAt());
+    }
+
+    /**
+     * Returns the harm that the revert or the rollback of a commit would do, such as {@code remove /hosts/h1}; null for none. The new path of a
+     * move counts as a target that is removed. The revert of a revert of several commits brings back the bad one among them, whose halt would
+     * then recommend the opposite revert, without end.
+     */
     @Nullable
-    String removedBy(long sequence) {
-        return added.computeIfAbsent(
-                        sequence,
-                        first -> Optional.ofNullable(timeline.stepTo(sequence))
-                                .flatMap(step -> addedTarget(step, ConfigPath.ROOT)))
-                .orElse(null);
+    String objection(long sequence) {
+        CommitStep step = timeline.stepTo(sequence);
+        if (step == null) {
+            return null;
+        } else if (REVERT_OF_SEVERAL.matcher(step.after().commit().message()).lookingAt()) {
+            return "bring back all the commits that it has reverted";
+        }
+        return addedTarget(step, ConfigPath.ROOT).map(path -> "remove " + path).orElse(null);
     }
 
     private Optional<String> addedTarget(CommitStep step, ConfigPath below) {
@@ -102,26 +128,33 @@ final class RevertCheck {
     }
 
     /**
-     * Returns the nodes among some sources that a commit has edited, and that can be restored to their state before it.
+     * Returns the nodes that some commits have edited, and that can get an earlier state without the removal of a target. Each has its commits.
      *
-     * @param sources the paths at and below which a failed target gets its input
+     * @param sources the paths at and below which nodes count
+     * @param earlier the sequence of that state
      */
-    List<ConfigPath> restorable(long sequence, List<ConfigPath> sources) {
-        CommitStep step = timeline.stepTo(sequence);
-        if (step == null) {
-            return List.of();
+    Map<ConfigPath, List<Long>> restorable(Collection<Long> sequences, List<ConfigPath> sources, long earlier) {
+        CommitState state = earlier < 0 ? null : timeline.at(earlier);
+        if (state == null || state.era() != head.era()) {
+            return Map.of();
         }
-        CommitStep untilHead = new CommitStep(step.before().own(), head.own());
-        List<ConfigPath> edited = new ArrayList<>();
-        TreeDiff.between(step.before().own().tree(), step.after().own().tree(), change -> {
-            if (change.kind() == ChangeKind.UPDATE && sources.stream().anyMatch(change.path()::startsWith)) {
-                edited.add(change.path());
-            }
-        });
-        return edited.stream()
-                .filter(node -> untilHead.changesNode(node.toString())
-                        && head.has(node.toString())
-                        && addedTarget(untilHead, node).isEmpty())
-                .toList();
+        Map<ConfigPath, List<Long>> edited = new LinkedHashMap<>();
+        for (CommitStep step : sequences.stream()
+                .flatMap(each -> Stream.ofNullable(timeline.stepTo(each)))
+                .toList()) {
+            TreeDiff.between(step.before().own().tree(), step.after().own().tree(), change -> {
+                if (change.kind() == ChangeKind.UPDATE && sources.stream().anyMatch(change.path()::startsWith)) {
+                    edited.computeIfAbsent(change.path(), first -> new ArrayList<>())
+                            .add(step.sequence());
+                }
+            });
+        }
+        CommitStep untilHead = new CommitStep(state.own(), head.own());
+        edited.keySet()
+                .removeIf(node -> !state.has(node.toString())
+                        || !head.has(node.toString())
+                        || !untilHead.changesNode(node.toString())
+                        || addedTarget(untilHead, node).isPresent());
+        return edited;
     }
 }
