@@ -389,6 +389,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }
             LazyPath node = LazyPath.of(then, at);
             sealer.secrets().in(node, old).forEach(sealer.sealing()::noteRecalled);
+            sealer.sealing().noteOrigin(from.id());
             return old.type().parse(mergerFor(from).carried(new NodePair(node, tree().find(at), old)));
         });
     }

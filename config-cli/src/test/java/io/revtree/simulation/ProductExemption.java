@@ -32,8 +32,6 @@ enum ProductExemption implements Exemption {
             "Without the private key, a resealing by a merge, a revert or another write may count as an edit."),
     REPEATED_MARK(
             "Without the private key, the sealing by a mark may count as an edit if the mark was removed and set again."),
-    KEPT_RESEALING(
-            "A rollback keeps a secret, and its added node, if a later write has sealed it anew without a new key or mark."),
     EMPTY_PROPOSAL("A branch can be proposed although it has only merged a rekey."),
     EXTRA_CALL(
             "A commit may wait for a call that a target needs only because it was due at a rekey, or a write resealed it."),

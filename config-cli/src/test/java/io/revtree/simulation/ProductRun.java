@@ -92,7 +92,7 @@ final class ProductRun {
         hosts = new PullingHosts(product, scheduler, devices::isReachable);
         secrets = new SecretHistory(product);
         secrets.update(0, false);
-        history = new ServedHistory(product, devices, secrets);
+        history = new ServedHistory(product, devices);
         calls = new CheckedCalls(product, history, transcript);
         tree = new TreeCommands(product, history, calls);
         proposals = new ProposalCommands(product, history, calls, tree);
@@ -159,10 +159,6 @@ final class ProductRun {
         restUntilNextStep();
         secrets.update(step.number(), false);
         List<ServedHistory.Change> rolledBack = history.check();
-        for (ServedHistory.Change change : rolledBack) {
-            secrets.rewriteAfter(change.step.number(), change.cells::containsKey)
-                    .ifPresent(rewrite -> excuses.add(new Excuse(ProductExemption.KEPT_RESEALING, rewrite)));
-        }
         devices.harmed.check();
         devices.checkSecrets();
         Values served = product.plain(MAIN);

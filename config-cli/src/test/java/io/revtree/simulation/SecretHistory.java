@@ -9,24 +9,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The resealings of a run: the commits that have given a secret another text for the same plain value. They tell whether a difference is
  * within one of the limits in docs/guides/keys.md.
  */
 final class SecretHistory {
-    private record Head(
-            String commit,
-            Values stored,
-            Values plain,
-            boolean hasMarkedPin,
-            @Nullable String key) {}
+    private record Head(String commit, Values stored, Values plain, boolean hasMarkedPin) {}
 
     /** One secret that a rekey or a new mark has sealed. */
     private record Upgrade(Cell cell, String commit) {}
@@ -44,9 +37,6 @@ final class SecretHistory {
 
     /** The secrets of the served branch that have changed only their texts, as by the merge of a rekey. */
     private final List<Rewrite> rewrites = new ArrayList<>();
-
-    /** The rewrites by commits that have brought no key and no mark. No refusal protects a rollback from these. */
-    private final List<Rewrite> unguarded = new ArrayList<>();
 
     /** The new texts for known values, on any branch. The history does not link them to the earlier texts. */
     private final List<Rewrite> unlinked = new ArrayList<>();
@@ -68,12 +58,7 @@ final class SecretHistory {
             Head old = heads.get(branch);
             if (old == null || !old.commit.equals(commit)) {
                 boolean hasMarkedPin = now.schema().secretFields().contains("Dev.pin");
-                Head head = new Head(
-                        commit,
-                        product.stored(commit),
-                        product.plain(commit),
-                        hasMarkedPin,
-                        now.schema().sealingKey());
+                Head head = new Head(commit, product.stored(commit), product.plain(commit), hasMarkedPin);
                 heads.put(branch, head);
                 noteTexts(head, step, isUpgrade);
                 if (hasMarkedPin) {
@@ -107,14 +92,10 @@ final class SecretHistory {
     }
 
     private void noteRewrites(Head old, Head head, int step) {
-        List<Rewrite> found = old.stored.changesTo(head.stored).keySet().stream()
+        old.stored.changesTo(head.stored).keySet().stream()
                 .filter(cell -> old.plain.get(cell).equals(head.plain.get(cell)))
                 .map(cell -> new Rewrite(cell, step))
-                .toList();
-        rewrites.addAll(found);
-        if (Objects.equals(old.key, head.key) && (old.hasMarkedPin || !head.hasMarkedPin)) {
-            unguarded.addAll(found);
-        }
+                .forEach(rewrites::add);
     }
 
     /** Returns the limit by which a user may take a resealing of some cells for an edit; empty if the user must recognize all. */
@@ -145,14 +126,6 @@ final class SecretHistory {
         } catch (RevisionNotFoundException e) {
             return true;
         }
-    }
-
-    /** Returns the first step after another one that has changed only the text of one of some served cells, without a new key or mark. */
-    Optional<Integer> rewriteAfter(int step, Predicate<Cell> cells) {
-        return unguarded.stream()
-                .filter(rewrite -> rewrite.step > step && cells.test(rewrite.cell))
-                .map(Rewrite::step)
-                .findFirst();
     }
 
     /** Returns whether a step has sealed one of some cells anew without an upgrade, or has merged a resealing into the served branch. */

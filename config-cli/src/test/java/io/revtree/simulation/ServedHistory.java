@@ -54,14 +54,12 @@ final class ServedHistory {
 
     private final Installation product;
     private final AddressedDevices devices;
-    private final SecretHistory secrets;
     private final List<Change> changes = new ArrayList<>();
     private Values head;
 
-    ServedHistory(Installation product, AddressedDevices devices, SecretHistory secrets) {
+    ServedHistory(Installation product, AddressedDevices devices) {
         this.product = product;
         this.devices = devices;
-        this.secrets = secrets;
         this.protectedValues = new ProtectedValues(product.policy.protectsDevice());
         this.head = product.plain(Installation.MAIN);
     }
@@ -190,10 +188,7 @@ final class ServedHistory {
             Promise.TAKEN_BACK_WHOLE.check(
                     !isUnique
                             || !head.cells().containsValue(value)
-                            || ProductExemption.REWRITTEN_VALUE.excuses(isWrittenAgain)
-                            || ProductExemption.KEPT_RESEALING.excuses(
-                                    secrets.rewriteAfter(takenBack.step.number(), cell::equals)
-                                            .isPresent()),
+                            || ProductExemption.REWRITTEN_VALUE.excuses(isWrittenAgain),
                     takenBack,
                     "was taken back, but left",
                     value);

@@ -9,13 +9,16 @@ import static io.revtree.sealing.Fleets.revealed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
 import io.revtree.DeadlineException;
 import io.revtree.MergeChoice;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Login;
 import java.nio.file.Path;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A merge that brings a new key or a new mark never keeps a waiting commit from being rolled back. */
+/** A resealing that a merge or another write takes from the history never keeps a waiting commit from being rolled back. */
 class MergesOverDeadlinesTest {
 
     private static final CommitOptions WAITING = CommitOptions.standard().confirmWithin(Duration.ofHours(1));
@@ -76,6 +79,25 @@ class MergesOverDeadlinesTest {
                 .isInstanceOf(DeadlineException.class)
                 .hasMessageContainingAll(waiting, "confirm it or roll it back", "rekey");
         assertThat(root.refresh().commit()).isEqualTo(head);
+    }
+
+    /** Gives "side" and "main" one key and one mark, but two texts for the password that waits on "main". The history links neither. */
+    private String resealedOnBothBranches(boolean isMarked) {
+        create(isMarked);
+        reseal("side");
+        String commit = waitingPassword(A);
+        fleets.keyHolder().merge("main", "side");
+        reseal("main");
+        fleets.keyHolder().merge("main", "side");
+        return commit;
+    }
+
+    private void assertRefusedUntilRollback(String waiting, Consumer<ConfigRoot> write) {
+        ConfigRoot root = fleets.writer();
+        assertThatThrownBy(() -> write.accept(root))
+                .isInstanceOf(DeadlineException.class)
+                .hasMessageContainingAll(waiting, "confirm it or roll it back", "set the secret on this branch");
+        assertRollsBackPassword(waiting);
     }
 
     private void assertRollsBackPassword(String commit) {
@@ -261,5 +283,171 @@ class MergesOverDeadlinesTest {
 
         assertThatThrownBy(() -> rollBack(commit)).isInstanceOf(DeadlineException.class);
         assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("chosen");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMergeThatBringsOnlyAnotherTextIsRefused(boolean isMarked) {
+        String commit = resealedOnBothBranches(isMarked);
+        assertThat(fleets.keyHolder().previewMerge("side", "main").violations())
+                .singleElement()
+                .asString()
+                .contains(commit);
+
+        assertRefusedUntilRollback(commit, main -> main.merge("side"));
+
+        fleets.keyHolder().merge("side", conflict -> MergeChoice.OURS);
+    }
+
+    @Test
+    void aMergeWithADeadlineThatBringsAnotherTextIsRefused() {
+        assertRefusedUntilRollback(
+                resealedOnBothBranches(true), main -> main.with(WAITING).merge("side"));
+    }
+
+    @Test
+    void aMergeOfABranchThatHasMergedAnotherTextIsRefused() {
+        String commit = resealedOnBothBranches(true);
+        fleets.writer().branch("late", "main");
+        fleets.writer().merge("side", "late");
+
+        assertRefusedUntilRollback(commit, main -> main.merge("late"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoreOfAnotherTextIsRefused(boolean isMarked) {
+        assertRefusedUntilRollback(resealedOnBothBranches(isMarked), main -> main.restore(A, "side"));
+    }
+
+    @Test
+    void aTransactionThatRestoresAnotherTextIsRefused() {
+        assertRefusedUntilRollback(
+                resealedOnBothBranches(true), main -> main.transactVoid(edit -> edit.restore(A, "side")));
+    }
+
+    @Test
+    void aRestoreFromABranchWithItsOwnRekeyIsRefused() {
+        create(true);
+        String commit = waitingPassword(A);
+        fleets.writer().branch("late", "main");
+        reseal("late");
+        reseal("main");
+
+        assertRefusedUntilRollback(commit, main -> main.restore(A, "late"));
+    }
+
+    @Test
+    void aCherryPickOfAnotherTextIsRefused() {
+        String commit = resealedOnBothBranches(true);
+        fleets.writer().branch("late", "main");
+        fleets.writer().merge("side", "late");
+
+        assertRefusedUntilRollback(commit, main -> main.cherryPick("late"));
+    }
+
+    @Test
+    void aRevertThatBringsAnotherTextIsRefused() {
+        String commit = resealedOnBothBranches(true);
+        fleets.writer().branch("side").restore(A, "main");
+
+        assertRefusedUntilRollback(commit, main -> main.revert("side"));
+    }
+
+    @Test
+    void aRestoreOfTheFirstTextIsRefusedIfItsKeyHasReturned() {
+        fleets.create();
+        Schema.Builder first = fleets.marked();
+        String commit = waitingPassword(A);
+        fleets.rekey();
+        fleets.with(first, true).upgradeSchema("return to the first key");
+
+        assertRefusedUntilRollback(commit, main -> main.restore(A, commit));
+    }
+
+    @Test
+    void aRevertToTheFirstTextIsRefusedIfAnotherRollbackHasResealedIt() {
+        create(true);
+        String first = waitingPassword(A);
+        String second = waiting(main -> main.setField(A, "password", "worse"));
+        reseal("main");
+        fleets.keyHolder().confirmations().rollback(second);
+
+        assertRefusedUntilRollback(first, main -> main.revert(second, conflict -> MergeChoice.THEIRS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCommitOfEditsWithANewKeyOrMarkIsRefused(boolean isMarked) {
+        create(isMarked);
+        String commit = waitingPassword(A);
+
+        try (ConfigTransaction edits = Bridge.CORE.beginUpgrade(
+                fleets.keyHolder(), "main", fleets.marked().build())) {
+            edits.setField(A, "note", "with the schema");
+            assertThatThrownBy(edits::commit)
+                    .isInstanceOf(DeadlineException.class)
+                    .hasMessageContainingAll(commit, "rekey");
+        }
+    }
+
+    @Test
+    void aMergedMarkIsRefusedAlthoughItsValuesAreSealedEarlyForAHook() {
+        create(false);
+        fleets.writer().branch("side").setField(A, "note", "merged");
+        reseal("side");
+        String commit = waitingPassword(A);
+        ConfigRoot root = fleets.keyHolder();
+        root.proxy(A).before(ChangeKind.UPDATE, change -> {});
+
+        assertThatThrownBy(() -> root.merge("side"))
+                .isInstanceOf(DeadlineException.class)
+                .hasMessageContaining(commit);
+    }
+
+    @Test
+    void aBranchThatHasCaughtUpMaySetASecretThatNobodyHasResealed() {
+        create(true);
+        fleets.writer().branch("side").setField(B, "note", "own");
+        String commit = waitingPassword(A);
+        fleets.writer().merge("main", "side");
+        fleets.writer().branch("side").setField(A, "password", "chosen");
+
+        fleets.writer().merge("side");
+        rollBack(commit);
+
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("chosen");
+    }
+
+    @Test
+    void aResealedSecretMayBeRevertedOrRestoredToItsFormerValue() {
+        String commit = resealedOnBothBranches(true);
+
+        assertThat(fleets.keyHolder().previewRevert(commit).violations()).isEmpty();
+        fleets.keyHolder().restore(A, commit + "~1");
+
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN + "-a");
+    }
+
+    @Test
+    void aRestoreThatKeepsTheResealedSecretPasses() {
+        String commit = resealedOnBothBranches(true);
+        fleets.writer().setField(A, "note", "later");
+        fleets.writer().setField(B, "password", "later");
+
+        fleets.writer().restore("/devices", commit);
+
+        assertRollsBackPassword(commit);
+    }
+
+    @Test
+    void aMergeOfAnotherTextPassesOnceTheSecretIsSetAgain() {
+        String commit = resealedOnBothBranches(true);
+        fleets.writer().setField(A, "password", "bad");
+
+        fleets.writer().merge("side", conflict -> MergeChoice.THEIRS);
+        rollBack(commit);
+
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("bad");
     }
 }

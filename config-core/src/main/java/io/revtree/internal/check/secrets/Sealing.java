@@ -7,6 +7,7 @@ import io.revtree.Violation;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.NodeRules;
+import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +53,7 @@ public final class Sealing {
         final Set<ByteString> writtenRetired = new HashSet<>();
         final Set<ByteString> recalled = new HashSet<>();
         final List<SourceTree> sources = new ArrayList<>();
+        final Set<BlobId> origins = new HashSet<>();
     }
 
     /** @param keyring the private keys that the commit may use; null for none */
@@ -153,6 +155,12 @@ public final class Sealing {
         return memory().byText.get(sealed.bytes());
     }
 
+    /** Returns the plain value of a text that this commit has made; any other secret as it is. */
+    SecretValue beforeSealing(SecretValue value) {
+        Made made = made(value);
+        return made == null ? value : made.plain();
+    }
+
     /** Returns a text for the value of another one, at another place or with another key; null if it cannot be revealed. */
     synchronized @Nullable ByteString sealAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
         Made earlier = made(old);
@@ -243,6 +251,15 @@ public final class Sealing {
 
     public synchronized List<SourceTree> sources() {
         return List.copyOf(memory().sources);
+    }
+
+    /** Notes a stored commit that this one takes values from, as by a restore. Its texts may only be resealings of those of the head. */
+    public synchronized void noteOrigin(BlobId commit) {
+        memory().origins.add(commit);
+    }
+
+    public synchronized Set<BlobId> origins() {
+        return memory == null ? Set.of() : Set.copyOf(memory.origins);
     }
 
     /** Returns whether an edit has brought a text of a retired key, rather than the history. */

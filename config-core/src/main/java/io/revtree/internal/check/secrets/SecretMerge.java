@@ -58,30 +58,47 @@ public record SecretMerge(
     }
 
     /**
-     * Returns the tree of a head with a placeholder for each secret that a merge only reseals. The difference between the two is the part of
-     * the merge that looks like an edit, but is not one. All trees are hashed, and have one context.
+     * Returns the tree of a head with a placeholder for each secret that a write may only reseal. The difference between the two is the part
+     * of the write that looks like an edit, but is not one. All trees are hashed, and have one context.
      *
-     * @param merged the result of the merge
+     * @param written the result of the write
      * @param sealed that result as the gate has sealed it
-     * @param isUntraceable whether any text of the merged side may stand for the head's value, although the history does not link them
+     * @param shared an earlier tree of the head whose secrets the other side may have resealed, although the history does not link the
+     *     texts; null for none. Any text may then stand for the head's value, unless the head's text is of that tree and still valid.
      */
-    public Tree withResealingsAsEdits(Tree head, Tree merged, Tree sealed, boolean isUntraceable) {
+    public Tree withResealingsAsEdits(Tree head, Tree written, Tree sealed, @Nullable Tree shared, Sealing sealing) {
         if (secrets == null) {
             return head;
         }
         SecretForms forms = new SecretForms(secrets, keys, history);
-        Function<SecretValue, ByteString> identity = isUntraceable ? SecretValue::context : forms::identity;
         Set<ByteString> values = new HashSet<>();
-        Set<ByteString> texts = new HashSet<>();
+        Set<ByteString> unsealed = new HashSet<>();
+        Set<ByteString> contexts = new HashSet<>();
+        Set<ByteString> kept = new HashSet<>();
+        Set<ByteString> neverResealed = new HashSet<>();
         List<NodePair> nodes = secrets.changes(sealed, head);
         for (NodePair node : nodes) {
-            secrets.in(node.place(), node.place().in(merged)).forEach(value -> values.add(identity.apply(value)));
-            secrets.in(node.place(), node.before()).forEach(value -> texts.add(value.withContext()));
+            LazyPath place = node.place();
+            for (SecretValue value : secrets.in(place, place.in(written))) {
+                values.add(forms.identity(value));
+                // An edit or a hook seals all plain values of its node before the gate, also those that a new mark
+                // finds there.
+                unsealed.add(sealing.beforeSealing(value).withContext());
+                contexts.add(value.context());
+            }
+            secrets.in(place, node.before()).forEach(value -> kept.add(value.withContext()));
+            if (shared != null) {
+                secrets.in(place, place.in(shared)).stream()
+                        .filter(forms::isValid)
+                        .forEach(value -> neverResealed.add(value.withContext()));
+            }
         }
         return secrets.replaced(head, nodes, value -> {
-            boolean isResealed = !forms.isValid(value)
-                    && !texts.contains(value.withContext())
-                    && values.contains(identity.apply(value));
+            boolean isUntraceable = shared != null && !neverResealed.contains(value.withContext());
+            boolean mayStay = isUntraceable
+                    ? contexts.contains(value.context())
+                    : values.contains(forms.identity(value)) || unsealed.contains(value.withContext());
+            boolean isResealed = mayStay && !kept.contains(value.withContext());
             return isResealed ? SecretsBySchema.HIDDEN : value.bytes();
         });
     }

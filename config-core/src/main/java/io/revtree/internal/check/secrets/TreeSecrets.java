@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +123,13 @@ public final class TreeSecrets {
             }
         });
         return changes;
+    }
+
+    /** Returns whether a node has a secret in the earlier of two hashed trees that it lacks in the later one. */
+    public boolean dropsAny(Tree before, Tree after) {
+        return changes(before, after).stream()
+                .anyMatch(pair ->
+                        !Set.copyOf(in(pair.place(), pair.after())).containsAll(in(pair.place(), pair.before())));
     }
 
     /** Returns the nodes at some places of a tree, with their children without keys, or for true with all below them. */

@@ -116,7 +116,8 @@ public final class Branch {
                 this::head,
                 this::limited,
                 (head, tree, schema) -> guards.forEach(guard -> guard.admitMigration(this, head, tree, schema)),
-                (head, merge, tree, schema) -> deadlines().admitResealing(this, head, merge, tree, schema));
+                (head, update, sealing, tree, schema) ->
+                        deadlines().admitResealing(this, head, update, sealing, tree, schema));
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
         this.scheduler = new FairScheduler(repository, name, groupCommit, headReader, this::refresh);

@@ -2,6 +2,7 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
+import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
@@ -27,11 +28,12 @@ public interface DeadlineGuard {
     List<CommitObject> undecided(Branch branch, CommitObject head);
 
     /**
-     * Refuses a merge that brings another key or other marks, if a rollback would then keep the secrets that it reseals.
+     * Refuses a write if a rollback would then keep the secrets that it only reseals.
      *
-     * @param sealed the tree that the merge would store
+     * @param sealed the tree that the write would store
      */
-    void admitResealing(Branch branch, BranchHead head, BranchUpdate merge, Tree sealed, BlobId schema);
+    void admitResealing(
+            Branch branch, BranchHead head, BranchUpdate update, Sealing sealing, Tree sealed, BlobId schema);
 
     /** Returns the rollbacks that may follow a commit with a schema on a head. */
     Guard.Rollbacks possibleRollbacks(Branch branch, BranchHead head, BlobId schema);

@@ -17,6 +17,7 @@ import io.revtree.internal.check.gate.UnstoredFieldCheck;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.hooks.TimeLimit;
 import io.revtree.internal.check.secrets.ConvertedSecrets;
+import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.SkipChain;
@@ -79,7 +80,7 @@ final class Drafter {
     /** The call of {@link DeadlineGuard#admitResealing} for this branch. */
     @FunctionalInterface
     interface ResealingAdmission {
-        void admit(BranchHead head, BranchUpdate merge, Tree sealed, BlobId schema);
+        void admit(BranchHead head, BranchUpdate update, Sealing sealing, Tree sealed, BlobId schema);
     }
 
     /**
@@ -132,7 +133,7 @@ final class Drafter {
             BranchUpdate update = allowed(base, wanted);
             NextState next = nextState(base, info, update);
             try {
-                checkSchema(base, update, next);
+                checkSchema(base, info, update, next);
             } catch (ReconcilerException | DeadlineException notYet) {
                 // A review can take days, and needs the id of the change. Reconcilers are paused only for the landing.
                 Violation obstacle = new Violation("/", "", WORKFLOW_RULE, String.valueOf(notYet.getMessage()));
@@ -248,7 +249,7 @@ final class Drafter {
             String body = end.body().apply(gate.findings(candidate(base, info, update, next)));
             return commit(base, info.saying(info.message() + body), next, end.merged());
         }
-        checkSchema(base, update, next);
+        checkSchema(base, info, update, next);
         if (!gate.isOpenTo(info, next.schema()) || !next.found().isEmpty()) {
             gate.pass(candidate(base, info, update, next));
         }
@@ -266,8 +267,8 @@ final class Drafter {
                 : commit(base, info, next, update.secondParent());
     }
 
-    /** Refuses values that the next schema cannot hold, and a migration or a merged resealing for which the workflows are not ready. */
-    private void checkSchema(BranchHead base, BranchUpdate update, NextState next) {
+    /** Refuses values that the next schema cannot hold, and a migration or a resealing for which the workflows are not ready. */
+    private void checkSchema(BranchHead base, CommitInfo info, BranchUpdate update, NextState next) {
         if (!next.moves()) {
             return;
         }
@@ -284,10 +285,10 @@ final class Drafter {
                     .in(repository.storedContext(next.schema()), landed.get().tree()));
         }
         // A migration is refused while any commit waits.
-        if (update.secondParent() != null
-                && repository.secrets().reseals(older, next.schema())
-                && !repository.schemas().bringsMigration(older, next.schema())) {
-            resealings.admit(base, update, next.tree(), next.schema());
+        if (mayReseal(info, update, older, next.schema())
+                && !repository.schemas().bringsMigration(older, next.schema())
+                && dropsSecret(base, next)) {
+            resealings.admit(base, update, info.sealing(), next.tree(), next.schema());
         }
         if (schema.migrations().isEmpty()) {
             return;
@@ -301,6 +302,22 @@ final class Drafter {
         if (repository.schemas().bringsMigration(older, next.schema())) {
             migrations.admit(base, next.tree(), next.schema());
         }
+    }
+
+    /** Returns whether a write can give a secret another text without an edit. A rollback recognizes only an upgrade that does so. */
+    private boolean mayReseal(CommitInfo info, BranchUpdate update, BlobId older, BlobId newer) {
+        return update.secondParent() != null
+                || !info.sealing().origins().isEmpty()
+                || (repository.secrets().reseals(older, newer) && !CommitObject.isSchemaUpgrade(info.transaction()));
+    }
+
+    /** Returns whether the next state replaces or removes the text of a secret. */
+    private boolean dropsSecret(BranchHead base, NextState next) {
+        TreeSecrets secrets = repository.secrets().of(next.schema());
+        Tree stored = landed.get().tree();
+        return secrets != null
+                && secrets.dropsAny(
+                        base.tree().in(secrets.context(), stored), next.tree().in(secrets.context(), stored));
     }
 
     /** Refuses edits that lose values because the program's types differ from the stored ones. */

@@ -456,6 +456,7 @@ public final class Repository {
 
     /** Tells the sealing of a commit that it takes values from a stored one. */
     public void noteSource(Sealing sealing, CommitObject source) {
+        sealing.noteOrigin(source.id());
         sealing.noteSource(secrets.of(source.schema()), withStoredNames(source, tree(source)));
     }
 

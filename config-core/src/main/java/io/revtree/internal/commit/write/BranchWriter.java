@@ -21,6 +21,8 @@ import io.revtree.internal.commit.repository.RestoreEdit;
 import io.revtree.internal.commit.repository.SchemaWarnings;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.store.BlobId;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -151,6 +153,15 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
         return new BranchWriter(repository, branch, keys, message -> {
             CommitInfo info = infos.apply(message);
             info.sealing().admitRetiredKeys();
+            return info;
+        });
+    }
+
+    /** Returns this writer for commits that take values from some stored ones. */
+    BranchWriter takingFrom(List<BlobId> origins) {
+        return new BranchWriter(repository, branch, keys, message -> {
+            CommitInfo info = infos.apply(message);
+            origins.forEach(info.sealing()::noteOrigin);
             return info;
         });
     }

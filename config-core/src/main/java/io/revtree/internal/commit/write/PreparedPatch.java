@@ -15,6 +15,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -64,8 +65,15 @@ public final class PreparedPatch implements PreparedCommit {
                 : commits.stream()
                         .map(commit -> commit.id().toString().substring(0, SHORT_ID_DIGITS))
                         .collect(Collectors.joining(" "));
+        List<BlobId> parents = commits.stream()
+                .map(commit -> Objects.requireNonNull(commit.firstParent()))
+                .toList();
         return new PreparedPatch(
-                writer.takingBack(), commits.get(commits.size() - 1), reversal::applyTo, "revert " + named, decide);
+                writer.takingBack().takingFrom(parents),
+                commits.get(commits.size() - 1),
+                reversal::applyTo,
+                "revert " + named,
+                decide);
     }
 
     /** Prepares to apply the change of a commit, with its message. */
@@ -73,7 +81,12 @@ public final class PreparedPatch implements PreparedCommit {
             BranchWriter writer, String revision, Function<Conflict, MergeChoice> decide) {
         CommitObject source = writer.repository().find(revision);
         CommitPatch patch = CommitPatch.of(writer.repository(), source);
-        return new PreparedPatch(writer, source, patch::applyTo, source.commit().message(), decide);
+        return new PreparedPatch(
+                writer.takingFrom(List.of(source.id())),
+                source,
+                patch::applyTo,
+                source.commit().message(),
+                decide);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.revtree.UnreadableTreeException;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
+import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.BranchUpdate;
@@ -79,7 +80,7 @@ final class Recorder implements DeadlineGuard {
     }
 
     private BranchUpdate admitted(Branch branch, CommitInfo info, BranchHead head, BranchUpdate update) {
-        BranchUpdate single = withOneParent(branch, head, update);
+        BranchUpdate single = withOneParent(branch, info, head, update);
         Deadline deadline = Objects.requireNonNull(info.deadline());
         String reconciler = deadline.reconciler();
         if (reconciler != null) {
@@ -111,7 +112,7 @@ final class Recorder implements DeadlineGuard {
     }
 
     /** Returns a merge as a commit with one parent, so that the merged commits count as merged only once it is confirmed. */
-    private BranchUpdate withOneParent(Branch branch, BranchHead head, BranchUpdate update) {
+    private BranchUpdate withOneParent(Branch branch, CommitInfo info, BranchHead head, BranchUpdate update) {
         ProgramSchema program = repository.programSchema();
         BlobId schema = head.commit().schema();
         if (update instanceof BranchUpdate.Upgrade
@@ -128,6 +129,7 @@ final class Recorder implements DeadlineGuard {
         if (!update.tree().hash().id().equals(head.tree().id())) {
             refuseOverlap(branch, head, merged);
         }
+        info.sealing().noteOrigin(merged.id());
         return new BranchUpdate.Change(update.tree());
     }
 
@@ -170,19 +172,33 @@ final class Recorder implements DeadlineGuard {
     }
 
     @Override
-    public void admitResealing(Branch branch, BranchHead head, BranchUpdate merge, Tree sealed, BlobId schema) {
-        // The merge confirms some commits, and others are inherited from the branch on which they would be rolled back.
+    public void admitResealing(
+            Branch branch, BranchHead head, BranchUpdate update, Sealing sealing, Tree sealed, BlobId schema) {
+        if (underWay.isEmpty() && !records.holdsAny()) {
+            return; // so that damaged records stop no ordinary write
+        }
+        // A merge confirms some commits, and others are inherited from the branch on which they would be rolled back.
         Set<BlobId> safe = new HashSet<>();
-        waitingMerges(branch, head, Objects.requireNonNull(merge.secondParent()))
-                .forEach(commit -> safe.add(commit.id()));
+        CommitObject merged = update.secondParent();
+        if (merged != null) {
+            waitingMerges(branch, head, merged).forEach(commit -> safe.add(commit.id()));
+        }
         records.read().stream()
                 .filter(entry ->
                         DeadlineRecords.isUndecided(entry) && !entry.getBranch().equals(branch.name()))
                 .forEach(entry -> safe.add(RecordIds.id(entry.getCommit())));
+        List<CommitObject> origins = merged != null
+                ? List.of(merged)
+                : sealing.origins().stream()
+                        .map(repository.commits()::find)
+                        .filter(Objects::nonNull)
+                        .toList();
         undecidedWithDrafts(branch, head.commit()).stream()
                 .filter(commit -> !safe.contains(commit.id()))
                 .sorted(Comparator.comparingLong(CommitObject::sequence))
-                .forEach(new ResealingMerge(repository, history, branch, head, merge, sealed, schema)::check);
+                .forEach(
+                        new ResealingWrite(repository, history, branch, head, update, sealing, origins, sealed, schema)
+                                ::check);
     }
 
     /** The drafts are read first, so that one which is published meanwhile is found by its record. */
@@ -244,7 +260,9 @@ final class Recorder implements DeadlineGuard {
             BranchUpdate update = attempt.onto(head);
             merged = update.secondParent();
             // Planning the waves of a fleet takes long enough to lose the next race too.
-            return attempts.get() == 0 ? admitted(branch, info, head, update) : withOneParent(branch, head, update);
+            return attempts.get() == 0
+                    ? admitted(branch, info, head, update)
+                    : withOneParent(branch, info, head, update);
         }
 
         @Override

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So history is replayed twice, with the target and without it, and the difference of the two results is applied to the head. Both
  * replays skip the commits that were rolled back, and their rollbacks. Any other commit wins its conflicts with a {@link Replay}, unless it
- * is an upgrade of the schema, which only seals secrets anew. {@link ResealingMerge} refuses the merges that would win by a resealing.
+ * is an upgrade of the schema, which only seals secrets anew. {@link ResealingWrite} refuses the writes that would win by a resealing.
  *
  * <p>Commits are read only where the history index cannot rule them out. A commit costs a merge only if it touches a place at which a
  * replay differs from the real tree.
