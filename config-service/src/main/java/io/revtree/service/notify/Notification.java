@@ -86,7 +86,7 @@ public final class Notification {
         return with("count", count);
     }
 
-    /** Adds the roll-outs of a halt, its suspects and its first first. That is never cut, since the rest of a command would be another one. */
+    /** Adds the roll-outs of a halt, its suspects and its first remedy. That is never cut, since the rest of a command would be another one. */
     Notification explaining(RolloutHalt halt) {
         JsonArray rollouts = new JsonArray();
         halt.rollouts().stream().limit(ROLLOUTS_MAX).forEach(rollouts::add);
