@@ -104,6 +104,7 @@ public final class HistoryScript implements LongFunction<List<String>> {
             WeightedStep step = world.chance(eventPercent) ? draw(world, events) : world.chance(18) ? await : round;
             world.transcript.step(number, world.thread.instant(), step.name);
             world.transcript.attempt(step.work);
+            world.transcript.attempt(rows::markNewTargets);
             if (world.has(Feature.DEADLINES) && world.chance(50)) {
                 world.transcript.attempt(operator::settle);
             }

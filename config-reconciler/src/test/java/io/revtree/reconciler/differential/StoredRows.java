@@ -56,13 +56,18 @@ final class StoredRows {
                 : null;
         List<CarrierRow> all =
                 tree == null ? List.of() : ((Header) tree.read(ConfigPath.parse("/"), -1)).getCarriersList();
+        // The new path of a move can become an addition once the old one is gone.
+        boolean hasDeparture = all.stream().anyMatch(row -> has(row, ChangeRow.Kind.DEPARTURE));
         List<CarrierRow> added = all.stream()
-                .filter(row ->
-                        row.getChangesList().stream().anyMatch(change -> change.getKind() == ChangeRow.Kind.ADDITION))
+                .filter(row -> has(row, ChangeRow.Kind.ADDITION) || (!hasDeparture && has(row, ChangeRow.Kind.ARRIVAL)))
                 .toList();
         if (added.stream().anyMatch(row -> added.size() < all.size() || row.hasFailure() || hasSeveralCommits(row))) {
             world.transcript.lines().add(HistoryTranscript.NEW_TARGETS);
         }
+    }
+
+    private static boolean has(CarrierRow row, ChangeRow.Kind kind) {
+        return row.getChangesList().stream().anyMatch(change -> change.getKind() == kind);
     }
 
     private static boolean hasSeveralCommits(CarrierRow row) {

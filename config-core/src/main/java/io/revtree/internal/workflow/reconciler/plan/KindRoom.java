@@ -25,23 +25,34 @@ final class KindRoom {
     private final Map<PendingChangeGroup, Long> waiting = new HashMap<>();
 
     private final Set<PendingChangeGroup> taken = new HashSet<>();
+
+    /** The parts with a limit, by changes and kind. A fleet with one change then costs one look-up for each kind of each target. */
+    private final ChangesCache<Map<Long, List<PendingChangeGroup>>> limited =
+            new ChangesCache<>(changes -> new HashMap<>());
+
     private final ChangesCache<Set<PendingChangeGroup>> groups = new ChangesCache<>(PendingChangeGroup::allOf);
+    private final ChangesCache<UnaryOperator<PendingChangeGroup>> recoveryGroups =
+            new ChangesCache<>(PendingChangeGroup::recoveryOf);
 
     /** @param passed the numbers of targets that have passed, by group */
     KindRoom(List<RolloutTarget> targets, Map<PendingChangeGroup, Long> passed) {
         this.passed = passed;
+        PendingChangeGroup.forEachPart(targets, this::count);
+        // A device has the changes of its running call in the kinds of that call, even if the tree has withdrawn them
+        // since.
         for (RolloutTarget target : targets) {
-            List<PendingChangeGroup> parts = parts(target.changes(), target.kinds());
             if (target.awaitsVerdict()) {
-                Set<PendingChangeGroup> withSent = new HashSet<>(parts);
-                withSent.addAll(parts(target.stage().sent(), target.sentKinds()));
-                parts = List.copyOf(withSent);
+                Set<PendingChangeGroup> withdrawn =
+                        new HashSet<>(parts(target.stage().sent(), target.sentKinds()));
+                parts(target.changes(), target.kinds()).forEach(withdrawn::remove);
+                withdrawn.forEach(part -> count(part, 1));
             }
-            for (PendingChangeGroup part : parts) {
-                if (!passed.containsKey(part)) {
-                    waiting.merge(part, 1L, Long::sum);
-                }
-            }
+        }
+    }
+
+    private void count(PendingChangeGroup part, long targets) {
+        if (!passed.containsKey(part)) {
+            waiting.merge(part, targets, Long::sum);
         }
     }
 
@@ -52,30 +63,40 @@ final class KindRoom {
             return left;
         }
         for (RolloutTarget target : targets) {
-            for (PendingChangeGroup part : limitedParts(target, changes.apply(target))) {
-                if (taken.contains(part)) {
-                    return OptionalLong.of(0);
+            for (PendingChangeGroup part : limitedParts(changes.apply(target), target.kinds())) {
+                if (!isRecovered(part, target)) {
+                    if (taken.contains(part)) {
+                        return OptionalLong.of(0);
+                    }
+                    left = OptionalLong.of(1);
                 }
-                left = OptionalLong.of(1);
             }
         }
         return left;
     }
 
     /** For a failed target, the pass of another failed one counts too; see {@link PendingChangeGroup#recoveryOf}. */
-    private List<PendingChangeGroup> limitedParts(RolloutTarget target, List<Change> changes) {
-        List<PendingChangeGroup> parts = new ArrayList<>(parts(changes, target.kinds()));
-        parts.removeIf(part -> waiting.getOrDefault(part, 0L) <= 1);
-        if (target.failure() != null) {
-            UnaryOperator<PendingChangeGroup> recovery = PendingChangeGroup.recoveryOf(target.changes());
-            parts.removeIf(part -> passed.containsKey(recovery.apply(part)));
-        }
-        return parts;
+    private boolean isRecovered(PendingChangeGroup part, RolloutTarget target) {
+        return target.failure() != null
+                && passed.containsKey(recoveryGroups.apply(target.changes()).apply(part));
     }
 
     /** Takes the room for some changes of a target that has these kinds. */
     void take(List<Change> changes, List<Long> kinds) {
-        parts(changes, kinds).stream().filter(waiting::containsKey).forEach(taken::add);
+        taken.addAll(limitedParts(changes, kinds));
+    }
+
+    private List<PendingChangeGroup> limitedParts(List<Change> changes, List<Long> kinds) {
+        List<PendingChangeGroup> all = new ArrayList<>();
+        for (Long kind : kinds) {
+            all.addAll(limited.apply(changes)
+                    .computeIfAbsent(
+                            kind,
+                            first -> parts(changes, List.of(kind)).stream()
+                                    .filter(part -> waiting.getOrDefault(part, 0L) > 1)
+                                    .toList()));
+        }
+        return all;
     }
 
     private List<PendingChangeGroup> parts(List<Change> changes, List<Long> kinds) {

@@ -2,9 +2,12 @@ package io.revtree.internal.workflow.reconciler.plan;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +114,19 @@ public record PendingChangeGroup(long id) {
             groups.forEach(group -> parts.add(new PendingChangeGroup(StableHash.of(group.id + kind))));
         }
         return parts;
+    }
+
+    /** Passes the parts of all pending changes to an action, with numbers of targets. Neighbours with equal changes are counted together. */
+    static void forEachPart(List<RolloutTarget> targets, ObjLongConsumer<PendingChangeGroup> action) {
+        for (int from = 0, to = 0; from < targets.size(); from = to) {
+            List<Change> same = targets.get(from).changes();
+            Map<Long, Long> counts = new HashMap<>();
+            do {
+                targets.get(to++).kinds().forEach(kind -> counts.merge(kind, 1L, Long::sum));
+            } while (to < targets.size() && same.equals(targets.get(to).changes()));
+            Set<PendingChangeGroup> groups = counts.isEmpty() ? Set.of() : allOf(same);
+            counts.forEach((kind, count) -> inKinds(groups, List.of(kind)).forEach(part -> action.accept(part, count)));
+        }
     }
 
     /**

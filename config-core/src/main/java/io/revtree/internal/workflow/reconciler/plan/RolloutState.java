@@ -160,16 +160,12 @@ public final class RolloutState {
                 (changes, count) -> PendingChangeGroup.allOf(changes).stream()
                         .map(PendingChangeGroup.recoveryOf(changes))
                         .forEach(groups::add));
-        var allGroups = new ChangesCache<>(PendingChangeGroup::allOf);
+        PendingChangeGroup.forEachPart(needingWave(), (part, count) -> groups.add(part));
         for (RolloutTarget target : needingWave()) {
-            if (!target.kinds().isEmpty()) {
-                var parts = PendingChangeGroup.inKinds(allGroups.apply(target.changes()), target.kinds());
-                groups.addAll(parts);
-                if (target.failure() != null) {
-                    parts.stream()
-                            .map(PendingChangeGroup.recoveryOf(target.changes()))
-                            .forEach(groups::add);
-                }
+            if (target.failure() != null && !target.kinds().isEmpty()) {
+                PendingChangeGroup.inKinds(PendingChangeGroup.allOf(target.changes()), target.kinds()).stream()
+                        .map(PendingChangeGroup.recoveryOf(target.changes()))
+                        .forEach(groups::add);
             }
         }
         return groups;
