@@ -15,6 +15,7 @@ import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,16 +55,22 @@ final class StoredRows {
         Tree tree = world.store.listRefs(HEADS).containsKey(HEADS + ScriptWorld.NAME)
                 ? sideBranch(ScriptWorld.NAME).read()
                 : null;
-        List<CarrierRow> all =
-                tree == null ? List.of() : ((Header) tree.read(ConfigPath.parse("/"), -1)).getCarriersList();
-        // The new path of a move can become an addition once the old one is gone.
-        boolean hasDeparture = all.stream().anyMatch(row -> has(row, ChangeRow.Kind.DEPARTURE));
-        List<CarrierRow> added = all.stream()
-                .filter(row -> has(row, ChangeRow.Kind.ADDITION) || (!hasDeparture && has(row, ChangeRow.Kind.ARRIVAL)))
-                .toList();
-        if (added.stream().anyMatch(row -> added.size() < all.size() || row.hasFailure() || hasSeveralCommits(row))) {
+        Header header = tree == null ? Header.getDefaultInstance() : (Header) tree.read(ConfigPath.parse("/"), -1);
+        List<CarrierRow> all = header.getCarriersList();
+        List<CarrierRow> added =
+                all.stream().filter(row -> has(row, ChangeRow.Kind.ADDITION)).toList();
+        // A commit can turn a called move into an addition, which the status shows before the rows have it.
+        boolean hasCalledMove =
+                all.stream().anyMatch(row -> has(row, ChangeRow.Kind.ARRIVAL) && row.getSentCount() > 0);
+        if (added.stream().anyMatch(row -> added.size() < all.size() || row.hasFailure() || hasSeveralCommits(row))
+                || (hasCalledMove && hasUnseenCommit(header))) {
             world.transcript.lines().add(HistoryTranscript.NEW_TARGETS);
         }
+    }
+
+    private boolean hasUnseenCommit(Header header) {
+        String seen = HexFormat.of().formatHex(header.getCursor().getCommit().toByteArray());
+        return !world.shell.at(world.branchName).commit().id().toString().equals(seen);
     }
 
     private static boolean has(CarrierRow row, ChangeRow.Kind kind) {
