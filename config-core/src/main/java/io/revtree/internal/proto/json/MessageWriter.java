@@ -227,7 +227,7 @@ final class MessageWriter {
             write((Message) value);
         } else if (value instanceof String text
                 && form.isNative()
-                && NonStringLiterals.isLiteral(text)
+                && NonStringLiterals.isValidLiteral(text)
                 && FileForm.isUnquoted(field)) {
             out.unquoted(text);
         } else if (value instanceof Long && hasPlainNumbers(field)) {
