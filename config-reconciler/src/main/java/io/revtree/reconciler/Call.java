@@ -8,6 +8,7 @@ import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.reconciler.internal.engine.AssignedTarget;
 import io.revtree.reconciler.internal.engine.ErrorText;
+import io.revtree.reconciler.internal.engine.ProgramDriver;
 import io.revtree.store.StoreUnavailableException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -151,6 +152,9 @@ final class Call {
 
     /** Returns the drift that an observation found, or null. */
     private <M extends Message> @Nullable String invoke(ReconcilerSettings<M> typed) throws Exception {
+        if (typed.driver() instanceof ProgramDriver) {
+            assignment.passNoteOn();
+        }
         AssignedTarget<M> target =
                 new AssignedTarget<>(assignment, typed.type(), typed.isSealed() ? null : errors::hide);
         if (lease.tenure() != tenure || !isRunning()) {
@@ -173,6 +177,7 @@ final class Call {
         Phase last = phase.getAndSet(Phase.ENDED);
         Consumer<LedgerEdit> edit = abandoned();
         try {
+            screenNote(last == Phase.RUNNING && fault == null);
             if (last == Phase.OVERDUE && lease.tenure() == tenure) {
                 edit = failed(timeOut(), null);
             } else if (last == Phase.RUNNING && lease.tenure() == tenure) {
@@ -190,6 +195,21 @@ final class Call {
             lease.standBack();
         }
         return last == Phase.RUNNING;
+    }
+
+    /** Logs the note of a success, and drops a note with a secret. The rest of such a note would mislead the next call. */
+    private void screenNote(boolean hasSucceeded) {
+        String note = assignment.leftNote();
+        if (note == null || note.isEmpty() || isObservation()) {
+            return;
+        }
+        assignment.leaveNote(null);
+        String clean = errors.of(note);
+        if (hasSucceeded) {
+            LOG.warn("Reconciler {}: the call for {} notes: {}", reconciler, path(), oneLine(clean));
+        } else if (clean.equals(note)) {
+            assignment.leaveNote(note);
+        }
     }
 
     private Consumer<LedgerEdit> abandoned() {

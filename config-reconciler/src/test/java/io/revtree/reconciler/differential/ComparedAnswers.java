@@ -2,6 +2,7 @@ package io.revtree.reconciler.differential;
 
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The part of an answer that both builds must agree on. Release 0.5 does not explain halts and waits, and has one alarm for each halt. */
+/** The part of an answer that both builds must agree on. Release 0.5 explains no halt or wait, has one alarm for each halt, and no notes. */
 final class ComparedAnswers {
 
     private static final Set<String> OMITTED_MEMBERS =
@@ -37,6 +38,12 @@ final class ComparedAnswers {
                     .filter(ComparedAnswers::isCompared)
                     .toList();
             return header.toBuilder().clearRaised().addAllRaised(raised).build();
+        } else if (answer instanceof Pending row) {
+            Pending.Builder withoutNote = row.toBuilder();
+            Pending.getDescriptor().getFields().stream()
+                    .filter(field -> field.getName().startsWith("note"))
+                    .forEach(withoutNote::clearField);
+            return withoutNote.build();
         } else if (answer instanceof Alarm alarm) {
             return alarm.toBuilder().clearTime().clearPrevious().build();
         }

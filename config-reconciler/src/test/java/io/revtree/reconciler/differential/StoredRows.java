@@ -101,9 +101,9 @@ final class StoredRows {
                 "stored",
                 name,
                 head.sequence(),
-                whole.getAlarmsList().stream().allMatch(ComparedAnswers::isCompared)
+                whole.getAlarmsList().stream().allMatch(ComparedAnswers::isCompared) && whole.getPendingCount() == 0
                         ? tree.id()
-                        : "with alarms of halts");
+                        : "with alarms of halts, or rows that may have notes");
         BlobId schema = repository.commits().read(head.commit()).schema();
         world.transcript.state("features of " + name, () -> features(schema).toString());
     }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The last lines of one output of a process, in bounded memory. Lines stay whole, because the reconciler recognizes only whole
@@ -17,11 +19,14 @@ final class OutputTail {
     private static final int CHARACTERS_MAX = 1_800;
 
     private final InputStream pipe;
+    private final Consumer<byte[]> listener;
     private byte[] kept = new byte[0];
     private boolean hasDropped;
 
-    OutputTail(InputStream pipe) {
+    /** @param listener gets all output, piece by piece */
+    OutputTail(InputStream pipe, Consumer<byte[]> listener) {
         this.pipe = pipe;
+        this.listener = listener;
     }
 
     /**
@@ -33,6 +38,7 @@ final class OutputTail {
         if (added.length == 0) {
             return false;
         }
+        listener.accept(added);
         byte[] all = Arrays.copyOf(kept, kept.length + added.length);
         System.arraycopy(added, 0, all, kept.length, added.length);
         hasDropped |= all.length > BYTES_MAX;
@@ -41,14 +47,17 @@ final class OutputTail {
     }
 
     /**
-     * Returns the last lines that fit into an error, and at least one; an empty text if there are none.
+     * Returns the last lines that fit into an error, and at least one; an empty text if there are none. Notes are left out.
      *
      * @param isCutOff whether the process was killed, so that a last line without a line feed may be incomplete
      */
     String lines(boolean isCutOff) {
         String text = new String(kept, StandardCharsets.UTF_8);
         int end = isCutOff ? text.lastIndexOf('\n') + 1 : text.length();
-        String ended = text.substring(0, end).stripTrailing();
+        String ended = Arrays.stream(text.substring(0, end).split("\n", -1))
+                .filter(line -> !NoteLines.isNote(line))
+                .collect(Collectors.joining("\n"))
+                .stripTrailing();
         int start = ended.lastIndexOf('\n') + 1;
         if (start == 0 && hasDropped) {
             return "(the last line is too long to be shown)";

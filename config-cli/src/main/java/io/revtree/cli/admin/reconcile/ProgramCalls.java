@@ -1,13 +1,17 @@
 package io.revtree.cli.admin.reconcile;
 
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;
 import io.revtree.reconciler.TargetAbsent;
 import io.revtree.reconciler.WaveCheck;
+import io.revtree.reconciler.internal.engine.AssignedTarget;
 import io.revtree.reconciler.internal.engine.CallInput;
 import io.revtree.reconciler.internal.engine.ProgramDriver;
 import io.revtree.reconciler.internal.engine.ProgramExit;
@@ -69,8 +73,16 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
     }
 
     private ProgramExit run(UserProgram program, Target<Message> target) throws IOException, InterruptedException {
+        AssignedTarget<Message> call = (AssignedTarget<Message>) target;
+        JsonObject json = input.of(target, path -> target.view());
+        if (call.note() instanceof CallNote.Text note) {
+            json.addProperty("note", note.text());
+        } else if (call.note() instanceof CallNote.Missing) {
+            json.add("note", JsonNull.INSTANCE);
+        }
+        call.leaveNote(null); // a program that prints none may have done anything
         try {
-            return program.run(input.of(target, path -> target.view()) + "\n");
+            return program.run(json + "\n", call::leaveNote);
         } catch (InterruptedException e) {
             log.accept("the command for " + target.path() + " was killed");
             throw e;

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -136,11 +137,17 @@ public final class UserProgram {
      * @throws InterruptedException if the thread is interrupted; the program and its {@link ProcessFamily} have then ended
      */
     ProgramExit run(String input) throws IOException, InterruptedException {
-        return run(input, Long.MAX_VALUE);
+        return run(input, note -> {});
+    }
+
+    /** Does the same, and passes on the program's {@link NoteLines}, also the last ones before a kill. */
+    ProgramExit run(String input, Consumer<@Nullable String> notes) throws IOException, InterruptedException {
+        return run(input, Long.MAX_VALUE, notes);
     }
 
     @SuppressWarnings("try") // the watchdog only needs closing
-    private ProgramExit run(String input, long limitNanos) throws IOException, InterruptedException {
+    private ProgramExit run(String input, long limitNanos, Consumer<@Nullable String> notes)
+            throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().putAll(environment);
@@ -148,19 +155,25 @@ public final class UserProgram {
             throw new InterruptedException();
         }
         Process process = builder.start();
+        OutputTail stdout = new OutputTail(process.getInputStream(), new NoteLines(notes)::add);
         // The program gets its input only once it is watched.
         try (Watchdog unused = new Watchdog(launcher, process, timeout, environment)) {
             feed(process, input);
-            return await(process, limitNanos);
+            return await(process, stdout, limitNanos);
         } catch (Throwable e) {
             ProcessFamily.kill(process.toHandle());
+            try {
+                boolean unused = stdout.read();
+            } catch (IOException unread) {
+                notes.accept(null); // an earlier note must not pass for the last
+            }
             throw e;
         }
     }
 
     /** Runs the program, and kills it at the time-out, for a caller that no reconciler interrupts. */
     public ProgramExit runUntilTimeout(String input) throws IOException, InterruptedException {
-        return run(input, timeout.toNanos());
+        return run(input, timeout.toNanos(), note -> {});
     }
 
     /** Writes stdin in a thread of its own, which blocks for as long as the program does not read. */
@@ -178,11 +191,11 @@ public final class UserProgram {
         writer.start();
     }
 
-    private ProgramExit await(Process process, long limitNanos) throws IOException, InterruptedException {
+    private ProgramExit await(Process process, OutputTail stdout, long limitNanos)
+            throws IOException, InterruptedException {
         long began = System.nanoTime();
         // The JDK closes both pipes when the process ends.
-        OutputTail stdout = new OutputTail(process.getInputStream());
-        OutputTail stderr = new OutputTail(process.getErrorStream());
+        OutputTail stderr = new OutputTail(process.getErrorStream(), output -> {});
         long pauseMillis = 1;
         for (boolean hasEnded = false; !hasEnded; ) {
             hasEnded = process.waitFor(pauseMillis, TimeUnit.MILLISECONDS);

@@ -6,6 +6,7 @@ import io.revtree.CommitId;
 import io.revtree.ConfigView;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.reconciler.Target;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,6 +44,16 @@ public final class AssignedTarget<M extends Message> implements Target<M> {
 
     boolean isNative() {
         return assignment.attempt().isNative();
+    }
+
+    /** Returns the note that earlier calls have for this one. Only the programs of {@code revtree reconcile} get and leave notes. */
+    public CallNote note() {
+        return assignment.note();
+    }
+
+    /** Replaces the note of this call; null for none. */
+    public void leaveNote(@Nullable String text) {
+        assignment.leaveNote(text);
     }
 
     private void record(Read read) {

@@ -184,6 +184,10 @@ public final class IdentityRules {
                             ? due.after(new TargetEvent.RolledBack(leaver.rollback(), /* removes= */ false))
                             : due);
         }
+        // 3. The successor inherits the work that calls for the leaving target may have left on the device.
+        if (!successor.equals(earlier) && !successor.equals(path) && leaver.mayHaveUnfinishedWork()) {
+            records.put(records.state(successor).after(new TargetEvent.NoteMissed()));
+        }
     }
 
     /** Returns a path that wants the device: the target's own if its node is back, else its destination, else the first one; null for none. */

@@ -64,6 +64,9 @@ public final class MoveRecorder {
                         to,
                         new TargetEvent.MovedFrom(
                                 from, added, state(path).since(), state(path).sinceTime())));
+                if (state(path).mayHaveUnfinishedWork()) {
+                    arrivals.add(() -> note(to, new TargetEvent.NoteMissed()));
+                }
             }
         });
         arrivals.forEach(Runnable::run);

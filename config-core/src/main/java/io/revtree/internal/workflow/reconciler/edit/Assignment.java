@@ -23,6 +23,7 @@ import io.revtree.internal.workflow.reconciler.input.PathTranslation;
 import io.revtree.internal.workflow.reconciler.input.Read;
 import io.revtree.internal.workflow.reconciler.input.ReadResult;
 import io.revtree.internal.workflow.reconciler.input.TargetInput;
+import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
@@ -72,6 +73,7 @@ public final class Assignment {
 
     private volatile ByteString content = ByteString.EMPTY;
     private volatile boolean isOutdated;
+    private volatile @Nullable String leftNote;
 
     Assignment(
             InstanceContext context,
@@ -126,6 +128,25 @@ public final class Assignment {
     /** Returns whether the driver may report the device as absent. After a call that may have reached it, silence is a failure instead. */
     public boolean mayBeAbsent() {
         return attempt.count() == 1 || row.trouble().isAbsence();
+    }
+
+    /** Returns the note that earlier calls have for this one. */
+    public CallNote note() {
+        return row.note();
+    }
+
+    /** Sets the note for the next call, which is recorded unless this call succeeds; null for none. */
+    public void leaveNote(@Nullable String text) {
+        leftNote = text;
+    }
+
+    /** Leaves the note of the earlier calls, for a call that may fail before its program has started. */
+    public void passNoteOn() {
+        leftNote = note() instanceof CallNote.Text note ? note.text() : note() instanceof CallNote.None ? "" : null;
+    }
+
+    public @Nullable String leftNote() {
+        return leftNote;
     }
 
     /** Returns the state of the target when the call began. */

@@ -8,6 +8,7 @@ import io.revtree.internal.workflow.reconciler.due.Resealer;
 import io.revtree.internal.workflow.reconciler.input.Read;
 import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.plan.RolloutEvent.OfDevice;
+import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.TargetEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
@@ -124,8 +125,10 @@ public final class CallRecorder {
      */
     TargetState withoutLostCall(TargetState old) {
         return old.call() instanceof CallState.Running open
-                ? old.after(
-                        new TargetEvent.Lost(comparison.contentAt(open.commit(), old.path()), /* isOvertaken= */ true))
+                ? old.after(new TargetEvent.Lost(
+                        comparison.contentAt(open.commit(), old.path()),
+                        /* isOvertaken= */ true,
+                        new CallNote.Missing()))
                 : old;
     }
 
@@ -216,7 +219,7 @@ public final class CallRecorder {
         } else {
             // The ledger has gone on without this call, so its device may belong to another path by now.
             targets.identities().ifPresent(rules -> rules.calledLate(call.path(), call.states()));
-            row = targets.state(call.path());
+            row = targets.state(call.path()).after(new TargetEvent.NoteMissed());
             boolean hasMoved = repeatAtNewPath(call);
             if (hasMoved && !head.has(call.path())) {
                 return; // a call for the old path would be a removal, and wipe the device
@@ -232,6 +235,7 @@ public final class CallRecorder {
         boolean hasMoved = !path.equals(MoveHistory.GONE) && !path.equals(call.path());
         if (hasMoved) {
             targets.repeat(path);
+            records.put(records.state(path).after(new TargetEvent.NoteMissed()));
         }
         return hasMoved;
     }
@@ -285,8 +289,11 @@ public final class CallRecorder {
         ByteString state = hasOtherSchema(call)
                 ? resealer.sealed(call.path(), call.content(), call.state().era())
                 : call.content();
+        String note = call.leftNote();
         return new TargetEvent.Lost(
-                state, records.additions().hasBegunSince(old.node().leftAt()));
+                state,
+                records.additions().hasBegunSince(old.node().leftAt()),
+                note != null && recordable(call, note).equals(note) ? new CallNote.Text(note) : new CallNote.Missing());
     }
 
     /**

@@ -42,6 +42,9 @@ public sealed interface TargetEvent {
         public static final StateUnknown KEEPING_SINCE = new StateUnknown(Long.MAX_VALUE);
     }
 
+    /** The device may have had a call that the target's note does not tell of: a late one, or one for another path. */
+    record NoteMissed() implements OfTree {}
+
     /** The device needs a call at once, however a running one ends. */
     record Retried() implements OfTree {}
 
@@ -90,8 +93,9 @@ public sealed interface TargetEvent {
      *
      * @param tried the state that it was given; empty for none
      * @param isOvertaken whether an addition may have begun since the node left
+     * @param note the note that it has left, or {@link CallNote.Missing}
      */
-    record Lost(ByteString tried, boolean isOvertaken) implements OfCall {}
+    record Lost(ByteString tried, boolean isOvertaken, CallNote note) implements OfCall {}
 
     /**
      * The running call has failed.

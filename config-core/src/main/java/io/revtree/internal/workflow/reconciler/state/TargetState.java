@@ -48,9 +48,15 @@ public record TargetState(
      * @param tried the state of the last call with a state, if that has not succeeded
      * @param strays the states of nodes that were deleted while they were moving here. The removal at the old path has spared such a device,
      *     because it was to move, so each needs a further removal that wipes it
+     * @param note the note for the next call; a running call has taken its own away
      */
     public record Device(
-            boolean hasResult, boolean isUncertain, boolean mayBeWiped, ByteString tried, List<ByteString> strays) {}
+            boolean hasResult,
+            boolean isUncertain,
+            boolean mayBeWiped,
+            ByteString tried,
+            List<ByteString> strays,
+            CallNote note) {}
 
     /**
      * The failures since the last success.
@@ -75,7 +81,7 @@ public record TargetState(
                 time,
                 0,
                 new TreeNode(existence, 0, 0),
-                new Device(false, false, false, ByteString.EMPTY, List.of()),
+                new Device(false, false, false, ByteString.EMPTY, List.of(), new CallNote.None()),
                 new Trouble(0, "", 0, 0, false, false));
     }
 
@@ -146,6 +152,16 @@ public record TargetState(
 
     public boolean hasBeenCalled() {
         return device.hasResult || isRunning() || !device.tried.isEmpty();
+    }
+
+    /** Returns the note for the next call. An earlier release records a failure only by its tried state. */
+    public CallNote note() {
+        return device.note instanceof CallNote.None && !device.tried.isEmpty() ? new CallNote.Missing() : device.note;
+    }
+
+    /** Returns whether a call that has not succeeded, or not yet, may have left work on the device. */
+    public boolean mayHaveUnfinishedWork() {
+        return isRunning() || !(note() instanceof CallNote.None);
     }
 
     /** Returns the commit that added the node of a target without a result. */

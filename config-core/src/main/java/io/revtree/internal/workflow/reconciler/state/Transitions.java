@@ -77,6 +77,7 @@ public final class Transitions {
     private boolean mayBeWiped;
     private ByteString tried;
     private List<ByteString> strays;
+    private CallNote note;
     private int attempts;
     private String error;
     private long failedAt;
@@ -99,6 +100,7 @@ public final class Transitions {
         mayBeWiped = state.device().mayBeWiped();
         tried = state.device().tried();
         strays = state.device().strays();
+        note = state.device().note();
         attempts = state.trouble().attempts();
         error = state.trouble().error();
         failedAt = state.trouble().time();
@@ -130,7 +132,7 @@ public final class Transitions {
                 sinceTime,
                 rollback,
                 new TargetState.TreeNode(existence, left, added),
-                new TargetState.Device(old.hasResult(), isUncertain, mayBeWiped, tried, strays),
+                new TargetState.Device(old.hasResult(), isUncertain, mayBeWiped, tried, strays, note),
                 new TargetState.Trouble(attempts, error, failedAt, refusedBefore, countsForBrake, isAbsence));
     }
 
@@ -145,6 +147,8 @@ public final class Transitions {
             isUncertain = true;
             since = Math.min(since, unknown.since());
             call = old.isApplied() ? new Due() : call;
+        } else if (event instanceof TargetEvent.NoteMissed) {
+            note = new CallNote.Missing();
         } else if (event instanceof Retried) {
             isUncertain = true;
             dueUnlessRunning();
@@ -158,6 +162,8 @@ public final class Transitions {
             countsForBrake = false;
             acceptRemovalIf(resumed.acceptsRemovals());
         } else if (event instanceof Copied copied) {
+            // The original may have called a pending target since, with the very input that the copy will give it.
+            note = old.isApplied() || old.isDrifted() ? note : new CallNote.Missing();
             forgetCalls();
             isUncertain = true;
             added = old.added();
@@ -175,6 +181,10 @@ public final class Transitions {
             tried = resealed.states().apply(tried);
             strays = strays.stream().map(resealed.states()).toList();
             error = error.isEmpty() ? error : resealed.errors().apply(error);
+            if (note instanceof CallNote.Text left
+                    && !resealed.errors().apply(left.text()).equals(left.text())) {
+                note = new CallNote.Missing();
+            }
         }
     }
 
@@ -238,6 +248,10 @@ public final class Transitions {
         cause(Effect.REPEAT_ADDITIONS, mayBeWiped && !began.wipes()); // the removal is given up
         cause(Effect.HOLD_DESTINATION, !move.to().isEmpty());
         call = began.call();
+        // In a swap, the work may be that of the arriving device, which this removal does not reach.
+        note = move instanceof MoveState.Swapping && old.mayHaveUnfinishedWork()
+                ? new CallNote.Missing()
+                : new CallNote.None();
         mayBeWiped = began.wipes();
         isUncertain = true;
         attempts++;
@@ -305,6 +319,7 @@ public final class Transitions {
     private void unreached(Unreached unreached, boolean isRepeated) {
         isUncertain = unreached.before().isUncertain() || isRepeated;
         mayBeWiped &= unreached.before().mayBeWiped();
+        keepNote(unreached.before().note());
         error = unreached.error();
         isAbsence = true;
         call = unreached.isSame() && !isUncertain && !old.isPartOfMove()
@@ -316,6 +331,12 @@ public final class Transitions {
         call = new Due();
         mayBeWiped &= lost.isOvertaken();
         tried = lost.tried().isEmpty() ? tried : lost.tried();
+        keepNote(lost.note());
+    }
+
+    /** Stores a note at the end of a call, unless another call has been missed since its beginning. */
+    private void keepNote(CallNote left) {
+        note = note instanceof CallNote.Missing ? note : left;
     }
 
     /** If a call is running, the agent may undo the earlier one after it, so it has to be repeated. */

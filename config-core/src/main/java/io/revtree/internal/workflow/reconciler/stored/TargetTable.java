@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.reconciler.stored;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.input.TargetKeys;
+import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.internal.workflow.reconciler.state.CallPermit;
 import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.MoveState;
@@ -186,7 +187,12 @@ public final class TargetTable {
                 row.getTakeBack(),
                 new TargetState.TreeNode(existence, row.getLeft(), row.getAdded()),
                 new TargetState.Device(
-                        row.getHasResult(), row.getUncertain(), row.getWipes(), row.getTried(), row.getStraysList()),
+                        row.getHasResult(),
+                        row.getUncertain(),
+                        row.getWipes(),
+                        row.getTried(),
+                        row.getStraysList(),
+                        note(row)),
                 new TargetState.Trouble(
                         row.getAttempts(),
                         row.getError(),
@@ -194,6 +200,13 @@ public final class TargetTable {
                         row.getRefusedBefore(),
                         row.getCountsAsFailure(),
                         row.getAbsent()));
+    }
+
+    private static CallNote note(Pending row) {
+        if (row.hasNote()) {
+            return new CallNote.Text(row.getNote());
+        }
+        return row.getNoteMissing() ? new CallNote.Missing() : new CallNote.None();
     }
 
     private static CallState call(Pending row) {
@@ -248,6 +261,11 @@ public final class TargetTable {
                 .setRefusedBefore(trouble.refusedBefore())
                 .setCountsAsFailure(trouble.countsForBrake())
                 .setAbsent(trouble.isAbsence());
+        if (device.note() instanceof CallNote.Text note) {
+            row.setNote(note.text());
+        } else if (device.note() instanceof CallNote.Missing) {
+            row.setNoteMissing(true);
+        }
         return state.call() instanceof CallState.Running open ? row.setOpen(encode(open)) : row;
     }
 

@@ -245,7 +245,7 @@ class TransitionsTest {
             case "outage" -> failure(9, false);
             case "unreached" -> new TargetEvent.Unreached(called.device(), false, "off", 9);
             case "unreachedSame" -> new TargetEvent.Unreached(called.device(), true, "off", 9);
-            case "lost" -> new TargetEvent.Lost(STATE, false);
+            case "lost" -> new TargetEvent.Lost(STATE, false, new CallNote.Missing());
             case "overdue" -> new TargetEvent.Overdue("late", 1);
             case "fallBack" -> new TargetEvent.FellBack(STATE, 1, head == 0, "undone", 1);
             case "drift" -> new TargetEvent.Observed("differs");
@@ -277,6 +277,7 @@ class TransitionsTest {
     }
 
     private TargetEvent failure(long nextTry, boolean isOfDevice) {
-        return new TargetEvent.Failed(ending(), new TargetEvent.Lost(STATE, true), "bad", 1, nextTry, isOfDevice);
+        return new TargetEvent.Failed(
+                ending(), new TargetEvent.Lost(STATE, true, new CallNote.Missing()), "bad", 1, nextTry, isOfDevice);
     }
 }

@@ -7,6 +7,7 @@ import io.revtree.Rounds;
 import io.revtree.internal.tree.node.Trees;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.input.TargetKeys;
+import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.internal.workflow.reconciler.state.CallPermit;
 import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.MoveState;
@@ -177,7 +178,14 @@ class TargetTableTest {
                         random.nextBoolean(),
                         random.nextBoolean(),
                         randomBytes(random),
-                        List.of(randomBytes(random), randomBytes(random)).subList(0, random.nextInt(3))),
+                        List.of(randomBytes(random), randomBytes(random)).subList(0, random.nextInt(3)),
+                        anyOf(
+                                random,
+                                List.<CallNote>of(
+                                        new CallNote.None(),
+                                        new CallNote.Missing(),
+                                        new CallNote.Text(""),
+                                        new CallNote.Text("restart")))),
                 new TargetState.Trouble(
                         random.nextInt(9),
                         anyOf(random, List.of("", "refused")),
