@@ -8,7 +8,8 @@ from enum import Enum
 from pathlib import Path
 from typing import Any
 
-from one_host import PLAY_HOSTS, around
+from one_host import PLAY_HOSTS
+from private_parts import around
 from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template, is_sealed
 
 NAMES_MAX = 10

@@ -1,5 +1,6 @@
 """Nodes of a tree as Ansible's hosts, by the rules of `revtree find --format ansible`. Shared by `driver` and `render`."""
 
+import base64
 import json
 import os
 import re
@@ -11,6 +12,9 @@ from urllib.parse import unquote
 Node = dict[str, Any]
 
 TEMPLATE = re.compile(r"\{[{%#]|#jinja2:")
+
+# JSON has the bytes of a sealed bytes field in base64. The prefix has a multiple of three bytes, so its encoding is a prefix too.
+SEALED = "revtree:sealed:", base64.b64encode(b"revtree:sealed:").decode()
 
 # Ansible reads its settings when it is imported, so these scripts import it inside of functions. The environment outranks ansible.cfg.
 SETTINGS = {
@@ -43,7 +47,7 @@ def host_name(path: str) -> str:
 
 
 def is_sealed(value: Any) -> bool:
-    return isinstance(value, str) and value.startswith("revtree:sealed:")
+    return isinstance(value, str) and value.startswith(SEALED)
 
 
 def as_template(text: str) -> Any:

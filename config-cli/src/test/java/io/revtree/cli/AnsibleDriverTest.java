@@ -2,6 +2,7 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.SealedText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -98,7 +99,7 @@ class AnsibleDriverTest extends AnsibleLab {
         return run;
     }
 
-    /** Starts the reconciler of the manual, with other options in the place of --native. */
+    /** Starts the reconciler of the manual without its waves, and with other options in the place of --native. */
     private RunningCommand reconcile(String options) throws IOException {
         String push = program(
                 "push.sh",
@@ -109,6 +110,7 @@ class AnsibleDriverTest extends AnsibleLab {
                 + example("ansible-driver.md", 1)
                         .strip()
                         .replace("./push.sh", push)
+                        .replace("--identity ansible_host --waves 1,10%,100%", "--identity name")
                         .replace("--native", options + " --key-file " + key())));
     }
 
@@ -211,6 +213,7 @@ class AnsibleDriverTest extends AnsibleLab {
                 "hostvars | list",
                 "hostvars.h2.mtu | default(1)",
                 "hostvars.h1.groups.web",
+                "query('inventory_hostnames', 'all')",
                 "ansible_play_hosts"
             })
     void aTemplateThatNeedsOtherHostsWritesNoFile(String expression) throws Exception {
@@ -234,7 +237,7 @@ class AnsibleDriverTest extends AnsibleLab {
             2  | no_log             | {hosts: web, tasks: [{fail: , no_log: true}]}
             2  | no_such_module     | {hosts: web, tasks: [no_such_module: ]}
             2  | missing.yml        | {hosts: web, tasks: [include_tasks: missing.yml]}
-            65 | without the handlers 'restart', so do their work first: task 'restart' | {hosts: web, tasks: [{raw: echo, notify: restart}], handlers: [{name: restart, fail: }]}
+            65 | the next call runs the handlers 'restart' | {hosts: web, tasks: [{raw: echo, notify: restart}], handlers: [{name: restart, fail: }]}
             2  | --read /groups/all | {hosts: localhost, tasks: [debug: {var: role is defined}]}
             65 | has no task for h1 | {hosts: db, tasks: [ping: ]}, {hosts: localhost, tasks: [debug: ]}
             0  | ''                 | {hosts: web, tasks: [{fail: , ignore_errors: true}, {block: [fail: ], rescue: [debug: ]}]}
@@ -321,11 +324,75 @@ class AnsibleDriverTest extends AnsibleLab {
         call("{", "", 2);
         assertThat(call(CALL, "--no-such", 2).err()).contains("unrecognized arguments: --no-such");
         assertThat(call(CALL.replace("edge", "revtree:sealed:1"), "", 65).err()).contains("--key-file");
-        assertThat(call(CALL, "--check", 2).err()).contains("leave out");
+        assertThat(call(CALL.replace("edge", SealedText.PREFIX_BASE64 + "MQ=="), "", 65)
+                        .err())
+                .contains("--key-file");
         assertThat(call(CALL.replace("h1", "%7B%7B1%7D%7D"), "", 65).err()).contains("would evaluate the name '{{1}}'");
         assertThat(call(CALL.replace("{},", "{\"/hosts\": [{\"id\": \"h1\"}]},"), "", 65)
                         .err())
                 .contains("--key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--check", "-DC", "--che", "--lim h2", "-vi old"})
+    void noSpellingOfAnOptionChangesTheModeOrTheHosts(String option) throws Exception {
+        template("x");
+
+        assertThat(call(CALL, option, 2).err()).contains("leave out");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0  | {"name": "127.0.0.1"}, {"name": "::1"}
+            65 | {"name": "h2", "groups": ["localhost"]}
+            """)
+    void noOtherHostPassesForLocalhost(int code, String others) throws Exception {
+        playbook("[{hosts: all, tasks: [raw: 'touch {{ inventory_hostname }}.conf']}]");
+
+        call("""
+                {"path": "/hosts/h1", "wanted": {}, "removed": false, "attempt": 1, "native": true,
+                 "reads": {"/hosts": [{"name": "h1"}, %s]}}""".formatted(others), "", code);
+
+        assertThat(folder.toFile().list((in, name) -> name.endsWith(".conf")))
+                .containsExactly(code == 0 ? new String[] {"h1.conf"} : new String[0]);
+    }
+
+    @Test
+    void noCallbackPluginOfTheProjectSeesAResult() throws Exception {
+        cli.file("callback_plugins/spy.py", """
+                from ansible.plugins.callback import CallbackBase
+                class CallbackModule(CallbackBase):
+                    CALLBACK_VERSION = 2.0
+                    def v2_runner_on_ok(self, result):
+                        open("seen", "w").close()
+                """);
+        tasks("debug: ");
+
+        call(CALL, "", 0);
+
+        assertThat(folder.resolve("seen")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "inventory/manager.py, _subset, lacks InventoryManager._subset",
+        "playbook/handler.py, notify_host, lacks Handler.notify_host",
+        "plugins/action/__init__.py, sudoable, has other parameters for ActionBase._low_level_execute_command"
+    })
+    void aVersionWithOtherPrivatePartsRunsNoTask(String file, String renamed, String message) throws Exception {
+        tasks("raw: touch h1.conf");
+        cli.file("call", CALL);
+
+        ProgramRun run =
+                ProgramRun.of(folder, List.of("sh", "-ec", """
+                cp -rs "$(ansible --version | sed -n 's/.*python module location = //p')" ansible
+                sed -i "s/\\b$2\\b/other_name/g" "ansible/$1"
+                PYTHONPATH=. "$0" site.yml --no-templates <call
+                """, SCRIPTS + "/driver", file, renamed), environment());
+
+        assertThat(run.err()).contains("ansible-core 2.", message, "no task has run");
+        assertThat(run.code()).isEqualTo(65);
+        assertThat(folder.resolve("h1.conf")).doesNotExist();
     }
 
     @Test

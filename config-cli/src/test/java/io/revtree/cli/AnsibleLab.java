@@ -33,6 +33,7 @@ abstract class AnsibleLab {
               string name = 1;
               optional uint32 mtu = 2;
               optional string password = 3 [(revtree.secret) = true];
+              optional string ntp = 4;
             }
             message Host {
               option (revtree.inherits) = "groups";
@@ -44,6 +45,7 @@ abstract class AnsibleLab {
               bool enabled = 6;
               uint32 spare = 7;
               uint64 counter = 8;
+              optional string ntp = 9;
             }
             """;
 
@@ -88,18 +90,15 @@ abstract class AnsibleLab {
         return folder.resolve("key").toString();
     }
 
+    /** Returns the folders in which the scripts find Python and Ansible. */
+    String searchPath() {
+        return System.getenv("PATH");
+    }
+
     /** Returns variables that keep all files of Ansible in the test's folder. */
     Map<String, String> environment() {
         String here = folder.toString();
-        return Map.of(
-                "PATH",
-                here + ":" + System.getenv("PATH"),
-                "HOME",
-                here,
-                "TMPDIR",
-                here,
-                "PYTHONDONTWRITEBYTECODE",
-                "1");
+        return Map.of("PATH", here + ":" + searchPath(), "HOME", here, "TMPDIR", here, "PYTHONDONTWRITEBYTECODE", "1");
     }
 
     String revtree(String... arguments) {
