@@ -206,7 +206,7 @@ part_frr() {
     examples/frr/run
 }
 
-# The scripts replace private methods of Ansible. Debian's unstable suite has its newest version, and conda-forge a Python for that.
+# The scripts replace private methods of Ansible. Debian's unstable suite has a newer version than conda-forge, which has the Python for it.
 part_ansible() {
     local newest packages
     newest=$(integration-tests/images/fetch sid ansible-core)
