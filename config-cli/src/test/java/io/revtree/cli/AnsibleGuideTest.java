@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the commands of the guide on Ansible in one shell. */
 @Tag("ci")
@@ -41,6 +43,52 @@ class AnsibleGuideTest {
                 + " ANSIBLE_CONFIG=home/share/ansible/ansible.cfg ansible-playbook site.yml");
         assertThat(withoutServer.code()).isNotZero();
         assertThat(withoutServer.err()).contains("localhost:" + port);
+    }
+
+    @Test
+    void aFileOfAPlayBecomesAFileOfItsGroup(@TempDir Path folder) throws Exception {
+        AnsibleProject project = new AnsibleProject(folder);
+        project.file("inventory/hosts", "[web]\nweb1\n[db]\ndb1");
+        project.file("inventory/group_vars/web.yml", "workers: 4\nntp: a");
+        project.file("vars/nginx.yml", "workers: 8");
+
+        project.run(blocks("bash"));
+        Files.readAllLines(folder.resolve("import.sh")).stream()
+                .map(line -> line.replace(" converted", " " + folder.resolve("converted")))
+                .forEach(project.shell::run);
+
+        assertThat(project.run("revtree get /hosts/web1 --effective --native; revtree find '/hosts/*' workers=8")
+                        .out())
+                .contains("\"workers\": 8", "\"ntp\": \"a\"")
+                .doesNotContain("db1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ansible_host | a ansible_host=127.0.0.2 | b
+            none         | a                        | b
+            none         | a ansible_host=127.0.0.2 | b ansible_host=127.0.0.2 ansible_port=23
+            none         | a ansible_host={{x}}     | b
+            """)
+    void thePrintedReconcilerFitsItsTree(String identity, String first, String second, @TempDir Path folder)
+            throws Exception {
+        AnsibleProject project = new AnsibleProject(folder);
+        project.file("hosts", first + "\n" + second);
+
+        String command = project.adopt("-i hosts")
+                .lines()
+                .reduce("", (earlier, later) -> later)
+                .strip();
+
+        assertThat(command).contains("--identity " + identity + " ", "--waves 1,10%,100%");
+        String harmless = command.replaceAll(" -- .*", " -- true")
+                .replace("net.key", folder.resolve("net.key").toString());
+        try (RunningCommand push = project.shell
+                .revtree
+                .with("PATH", System.getenv("PATH"))
+                .start(ShownCommand.arguments("$ " + harmless))) {
+            push.awaitPrinted("is applied");
+        }
     }
 
     private static String blocks(String language) throws IOException {
