@@ -110,7 +110,7 @@ class AnsibleDriverTest extends AnsibleLab {
                 + example("ansible-driver.md", 1)
                         .strip()
                         .replace("./push.sh", push)
-                        .replace("--identity ansible_host --waves 1,10%,100%", "--identity name")
+                        .replace("--identity ansible_host --canary-per groups --waves 1,10%,100%", "--identity name")
                         .replace("--native", options + " --key-file " + key())));
     }
 

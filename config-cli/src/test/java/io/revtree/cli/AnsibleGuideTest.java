@@ -80,7 +80,7 @@ class AnsibleGuideTest {
                 .reduce("", (earlier, later) -> later)
                 .strip();
 
-        assertThat(command).contains("--identity " + identity + " ", "--waves 1,10%,100%");
+        assertThat(command).contains("--identity " + identity + " ", "--canary-per groups --waves 1,10%,100%");
         String harmless = command.replaceAll(" -- .*", " -- true")
                 .replace("net.key", folder.resolve("net.key").toString());
         try (RunningCommand push = project.shell
