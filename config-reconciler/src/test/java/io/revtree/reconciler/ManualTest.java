@@ -132,7 +132,7 @@ class ManualTest extends Campuses {
         }
         assertThat(harmed).hasSize(2);
         assertThat(devices.mtus.values()).hasSize(40).containsOnly(1500);
-        assertIsInTheManual("rollouts.md", "## Going back after a failure");
+        assertIsInTheManual("rollouts.md", "## Rolling back automatically");
     }
 
     @Test
