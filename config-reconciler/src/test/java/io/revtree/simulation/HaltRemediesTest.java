@@ -292,6 +292,32 @@ class HaltRemediesTest {
     }
 
     @Test
+    void aPassInAnotherKindNeitherSuggestsARetryNorShiftsTheBlame() throws InterruptedException {
+        fleet.run(4, push -> push.waves("1,100%").canaryPer("profile"), () -> {
+            StagedFleet.commit(
+                    fleet.root(),
+                    edits -> List.of("s2", "s3").forEach(name -> edits.setField(path(name), "profile", "lab")));
+            fleet.callsIn(40);
+            fleet.duringCall = target -> {
+                if (target.wanted().getProfile().equals("lab")
+                        && target.wanted().getVlan() == 7) {
+                    throw new PermanentFailure("the lab has no such VLAN");
+                }
+            };
+            String bad = fleet.setVlans(0, 4, 7);
+            fleet.callsIn(3);
+            String good = fleet.commitWithin(600, PUSH, edits -> edits.setField("/profiles/lab", "mtu", 2000));
+            fleet.callsIn(30);
+
+            assertThat(ids(halt().suspects())).containsExactly(good, bad);
+            assertThat(fleet.arrival(good).takenBackBy()).isNull();
+            fleet.root().confirmations().rollback(good);
+            fleet.callsIn(30);
+            assertThat(commands()).containsExactly(revert(bad));
+        });
+    }
+
+    @Test
     void aTargetThatReturnsAfterManyCommitsDoesNotHaveThemReverted() throws InterruptedException {
         fleet.run(2, push -> push, () -> {
             fleet.off.add("s1");

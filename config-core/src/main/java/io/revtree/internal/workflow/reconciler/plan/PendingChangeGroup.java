@@ -40,6 +40,12 @@ public record PendingChangeGroup(long id) {
     private static final int ROLLOUT_IN_PLACE = 2;
     private static final int COMMIT = 3;
 
+    /** Returns whether the commit of a change has passed in its place, and in each of some kinds, given {@link PassedTargets#counts}. */
+    public static boolean hasPassed(Change change, List<Long> kinds, Map<PendingChangeGroup, Long> passed) {
+        PendingChangeGroup group = ofCommitInPlace(change);
+        return passed.containsKey(group) && passed.keySet().containsAll(inKinds(List.of(group), kinds));
+    }
+
     /** Returns the group of the changes with the same value in the same place. */
     static PendingChangeGroup ofValue(Change change) {
         return new PendingChangeGroup(change.id());
@@ -49,7 +55,7 @@ public record PendingChangeGroup(long id) {
         return new PendingChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT, ""));
     }
 
-    public static PendingChangeGroup ofCommitInPlace(Change change) {
+    static PendingChangeGroup ofCommitInPlace(Change change) {
         return new PendingChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT_IN_PLACE, change.place()));
     }
 

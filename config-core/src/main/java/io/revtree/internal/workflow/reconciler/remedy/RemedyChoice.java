@@ -238,7 +238,7 @@ final class RemedyChoice {
     private boolean hasPassedElsewhere() {
         Map<PendingChangeGroup, Long> passed = records.rollouts().passed().counts();
         return targets.failed().stream()
-                .flatMap(target -> target.failedWith().stream())
-                .allMatch(change -> passed.containsKey(PendingChangeGroup.ofCommitInPlace(change)));
+                .allMatch(target -> target.failedWith().stream()
+                        .allMatch(change -> PendingChangeGroup.hasPassed(change, target.kinds(), passed)));
     }
 }

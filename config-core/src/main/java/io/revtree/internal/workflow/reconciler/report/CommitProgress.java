@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +45,7 @@ final class CommitProgress {
             RolloutTarget target = records.rollouts().target(row.path());
             if (row.trouble().refusedBefore() > at
                     && row.since() <= at
-                    && (target == null || isBlamedFor(target.failedWith()))) {
+                    && (target == null || isBlamedFor(target.failedWith(), List.of(target)))) {
                 return new Progress(true, false, row.path(), row.trouble().error());
             }
         }
@@ -54,7 +55,7 @@ final class CommitProgress {
                     .filter(halt.targets()::contains)
                     .findFirst()
                     .orElse(null);
-            if (cause != null && !halt.isStop() && isBlamedFor(suspects(halt))) {
+            if (cause != null && !halt.isStop() && isBlamedFor(suspects(halt), targetsOf(halt))) {
                 return new Progress(
                         true,
                         false,
@@ -84,10 +85,8 @@ final class CommitProgress {
 
     /** The halt of a new target has only its addition, although a later commit may have caused the failure. */
     private List<Change> suspects(Halt halt) {
-        Stream<Change> ofNewTargets = halt.targets().stream()
-                .flatMap(path -> Stream.ofNullable(records.rollouts().target(path)))
-                .filter(RolloutTarget::isNew)
-                .flatMap(target -> target.failedWith().stream());
+        Stream<Change> ofNewTargets =
+                targetsOf(halt).stream().filter(RolloutTarget::isNew).flatMap(target -> target.failedWith().stream());
         return Stream.concat(halt.changes().values().stream(), ofNewTargets).toList();
     }
 
@@ -95,6 +94,12 @@ final class CommitProgress {
     boolean isUntried() {
         return !targets.isEmpty()
                 && targets.stream().map(records::state).allMatch(row -> lacksCommit(row) && isExcused(records, row));
+    }
+
+    private List<RolloutTarget> targetsOf(Halt halt) {
+        return halt.targets().stream()
+                .flatMap(path -> Stream.ofNullable(records.rollouts().target(path)))
+                .toList();
     }
 
     private boolean lacksCommit(TargetState row) {
@@ -123,14 +128,19 @@ final class CommitProgress {
 
     /**
      * Returns whether a failure can only be the fault of this commit. If a switch fails with the changes of two commits, and only one of them
-     * has passed on another switch, the other commit gets the blame.
+     * has passed on another switch of its kind, the other commit gets the blame.
      */
-    private boolean isBlamedFor(Collection<Change> failed) {
+    private boolean isBlamedFor(Collection<Change> failed, List<RolloutTarget> where) {
         List<Change> all = failed.stream()
                 .filter(change -> change.kind() != Change.Kind.REPETITION)
                 .toList();
+        Set<Change> unpassedInKind = where.stream()
+                .flatMap(target -> target.failedWith().stream()
+                        .filter(change -> !PendingChangeGroup.hasPassed(change, target.kinds(), passed)))
+                .collect(Collectors.toSet());
         List<Change> unpassed = all.stream()
-                .filter(change -> passed.getOrDefault(PendingChangeGroup.ofCommitInPlace(change), 0L) == 0)
+                .filter(change ->
+                        unpassedInKind.contains(change) || !PendingChangeGroup.hasPassed(change, List.of(), passed))
                 .toList();
         return !all.isEmpty()
                 && (unpassed.isEmpty() ? all : unpassed)
