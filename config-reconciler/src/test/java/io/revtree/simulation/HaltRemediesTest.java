@@ -377,14 +377,14 @@ class HaltRemediesTest {
     @Test
     void theTargetsBehindAFailingCanaryNameItAndTheTimeOut() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
-            fleet.setVlan("s0", BREAKING);
+            String bad = fleet.setVlan("s0", BREAKING);
             fleet.callsIn(2);
             StagedFleet.commit(fleet.root(), edits -> edits.setField(path("s5"), "password", "new"));
             fleet.callsIn(2);
 
             assertThat(fleet.status("s5").held())
                     .matches("waits for its wave, after wave 1 of roll-out 1, which waits for " + path("s0")
-                            + " until 2026-\\S+Z; that target is failing, .*");
+                            + " until 2026-\\S+Z; that target is failing with commit " + bad.substring(0, 12) + ", .*");
         });
     }
 

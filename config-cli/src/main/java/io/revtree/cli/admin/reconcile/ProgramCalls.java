@@ -1,10 +1,8 @@
 package io.revtree.cli.admin.reconcile;
 
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
@@ -75,10 +73,8 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
     private ProgramExit run(UserProgram program, Target<Message> target) throws IOException, InterruptedException {
         AssignedTarget<Message> call = (AssignedTarget<Message>) target;
         JsonObject json = input.of(target, path -> target.view());
-        if (call.note() instanceof CallNote.Text note) {
-            json.addProperty("note", note.text());
-        } else if (call.note() instanceof CallNote.Missing) {
-            json.add("note", JsonNull.INSTANCE);
+        if (call.mayHaveUnfinishedWork()) {
+            json.addProperty("note", call.note());
         }
         call.leaveNote(null); // a program that prints none may have done anything
         try {

@@ -6,7 +6,6 @@ import io.revtree.CommitId;
 import io.revtree.ConfigView;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.input.Read;
-import io.revtree.internal.workflow.reconciler.state.CallNote;
 import io.revtree.reconciler.Target;
 import java.util.List;
 import java.util.function.Consumer;
@@ -46,8 +45,13 @@ public final class AssignedTarget<M extends Message> implements Target<M> {
         return assignment.attempt().isNative();
     }
 
-    /** Returns the note that earlier calls have for this one. Only the programs of {@code revtree reconcile} get and leave notes. */
-    public CallNote note() {
+    /** See {@link Assignment#mayHaveUnfinishedWork}. */
+    public boolean mayHaveUnfinishedWork() {
+        return assignment.mayHaveUnfinishedWork();
+    }
+
+    /** See {@link Assignment#note}. */
+    public @Nullable String note() {
         return assignment.note();
     }
 

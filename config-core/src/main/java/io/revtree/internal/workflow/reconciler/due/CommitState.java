@@ -105,6 +105,11 @@ public final class CommitState {
         return birth;
     }
 
+    /** Returns the commits up to this one. */
+    public Timeline timeline() {
+        return new Timeline(repository, this);
+    }
+
     /** Returns the state of an ancestor, with the types of this one. */
     public CommitState ancestor(CommitObject older) {
         return new CommitState(repository, older, repository.ancestor(older, tree), birth);

@@ -130,9 +130,14 @@ public final class Assignment {
         return attempt.count() == 1 || row.trouble().isAbsence();
     }
 
-    /** Returns the note that earlier calls have for this one. */
-    public CallNote note() {
-        return row.note();
+    /** Returns whether an unsuccessful call may have reached the device since the last success. */
+    public boolean mayHaveUnfinishedWork() {
+        return !(row.note() instanceof CallNote.None);
+    }
+
+    /** Returns the note that such a call has left; null for none. */
+    public @Nullable String note() {
+        return row.note() instanceof CallNote.Text note ? note.text() : null;
     }
 
     /** Sets the note for the next call, which is recorded unless this call succeeds; null for none. */
@@ -142,7 +147,7 @@ public final class Assignment {
 
     /** Leaves the note of the earlier calls, for a call that may fail before its program has started. */
     public void passNoteOn() {
-        leftNote = note() instanceof CallNote.Text note ? note.text() : note() instanceof CallNote.None ? "" : null;
+        leftNote = mayHaveUnfinishedWork() ? note() : "";
     }
 
     public @Nullable String leftNote() {

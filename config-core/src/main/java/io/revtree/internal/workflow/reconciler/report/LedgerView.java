@@ -94,7 +94,7 @@ final class LedgerView {
     RolloutReport rollouts() {
         RolloutReport known = rollouts;
         if (known == null) {
-            known = new RolloutReport(name, records(), gate.clock());
+            known = new RolloutReport(name, records(), gate.clock(), () -> head == null ? null : head.timeline());
             rollouts = known;
         }
         return known;

@@ -1,5 +1,7 @@
 package io.revtree.internal.workflow.reconciler.report;
 
+import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
@@ -11,8 +13,15 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The words for the open wave. One wave is open at a time, so the targets of all other roll-outs wait for it too. Thread-safe. */
-record OpenWaveText(LedgerRecords records, WaveClock clock) {
+/**
+ * The words for the open wave. One wave is open at a time, so the targets of all other roll-outs wait for it too. Not thread-safe.
+ *
+ * @param timeline null if no commit is to be named
+ */
+record OpenWaveText(
+        LedgerRecords records, WaveClock clock, @Nullable Timeline timeline) {
+
+    private static final int SHORT_ID_DIGITS = 12;
 
     /** Returns a text such as {@code wave 1 of roll-out 7, which soaks until …}, given the open roll-outs. */
     String of(List<Rollout> open) {
@@ -49,15 +58,24 @@ record OpenWaveText(LedgerRecords records, WaveClock clock) {
             return "waits for the end of the pause";
         } else if (!slowest.stage().isApplied()) {
             return "waits for " + slowest.path() + until(clock.timeout())
-                    + (isFailing(slowest)
-                            ? "; that target is failing, and a revert of its change ends the wave at once"
-                            : "");
+                    + (isFailing(slowest) ? failure(slowest) : "");
         } else if (!clock.hasSoaked()) {
             return "soaks" + until(clock.soakEnd());
         }
         return records.hasAgents()
                 ? "waits for its agents to ask again" + until(clock.timeout())
                 : "waits for its check";
+    }
+
+    /** Returns the words for a failing member. It names the commit, since the halt that explains more only comes with the time-out. */
+    private String failure(RolloutTarget member) {
+        long newest = member.tried().stream().mapToLong(Change::commit).max().orElse(0);
+        CommitState state = timeline == null || newest <= 0 ? null : timeline.at(newest);
+        return "; that target is failing"
+                + (state == null
+                        ? ""
+                        : " with commit " + state.commit().id().toString().substring(0, SHORT_ID_DIGITS))
+                + ", and a correction ends the wave at once";
     }
 
     private static String until(@Nullable Instant end) {

@@ -4,6 +4,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.reconciler.device.CallGate;
 import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.HaltText;
+import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.ChangesCache;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +40,20 @@ public final class RolloutReport {
     private final RolloutState state;
     private final List<RolloutTarget> needingWave;
     private final Holds holds;
+    private final Supplier<@Nullable Timeline> history;
 
     private volatile @Nullable List<Rollout> open;
 
     /** Empty if no wave is open, and null until it is needed. */
     private volatile @Nullable String openWave;
 
+    /** Creates a report that names no commits. */
     public RolloutReport(String name, LedgerRecords records, WaveClock clock) {
+        this(name, records, clock, () -> null);
+    }
+
+    RolloutReport(String name, LedgerRecords records, WaveClock clock, Supplier<@Nullable Timeline> history) {
+        this.history = history;
         this.name = name;
         this.records = records;
         this.clock = clock;
@@ -169,7 +178,7 @@ public final class RolloutReport {
     private @Nullable String openWave() {
         String known = openWave;
         if (known == null) {
-            known = state.hasOpenWave() ? new OpenWaveText(records, clock).of(open()) : "";
+            known = state.hasOpenWave() ? new OpenWaveText(records, clock, history.get()).of(open()) : "";
             openWave = known;
         }
         return known.isEmpty() ? null : known;
