@@ -165,6 +165,39 @@ class HaltRemediesTest {
     }
 
     @Test
+    void aCheckThatFailsAgainAfterTheRevertOffersTheCommitThatHadPassed() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            String earlier = fleet.setVlans(0, 10, 2);
+            fleet.callsIn(60);
+            fleet.checkFails = true;
+            fleet.setMtu(2000);
+            fleet.callsIn(30);
+            Remedy checkAgain = halt().remedies().get(2);
+            assertThat(halt().note()).contains("check again");
+            operator.pasteFirst();
+            fleet.callsIn(10);
+            operator.paste(checkAgain);
+            fleet.callsIn(30);
+
+            assertThat(commands()).startsWith(revert(earlier));
+            fleet.checkFails = false;
+            assertRecoversByOnePaste();
+        });
+    }
+
+    @Test
+    void aScriptWithAValueForEachTargetCanBeRevertedAsAWhole() throws InterruptedException {
+        fleet.run(4, push -> push, () -> {
+            List<String> script =
+                    List.of(fleet.setVlan("s0", REFUSED), fleet.setVlan("s1", BREAKING), fleet.setVlan("s2", HARMFUL));
+            fleet.callsIn(5);
+
+            assertThat(commands())
+                    .containsExactly(revert(script.get(0)), revert(script.get(2), script.get(1), script.get(0)));
+        });
+    }
+
+    @Test
     void aHeldRevertIsNamedAndTheFirstRemedyFreesIt() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             String earlier = fleet.setVlans(0, 10, 2);
@@ -202,7 +235,7 @@ class HaltRemediesTest {
             fleet.callsIn(5);
             fleet.setVlan("s9", 7);
 
-            assertThat(commands()).containsExactly(revert(bad) + " --take ours");
+            assertThat(commands()).startsWith(revert(bad) + " --take ours");
             operator.pasteFirst();
             fleet.callsIn(60);
             assertThat(fleet.devices.values())
@@ -266,6 +299,7 @@ class HaltRemediesTest {
             assertThat(operator.pasteFirst().command()).isEqualTo(revert(script.get(0)));
             fleet.callsIn(5);
 
+            assertThat(halt().suspects()).isEmpty();
             assertThat(commands()).startsWith(revert(script.get(3), script.get(2), script.get(1)));
             assertRecoversByOnePaste();
             assertThat(fleet.reached(REFUSED)).containsExactly("s0");

@@ -358,7 +358,7 @@ class PageReconcilersIT {
             logIn(browser, Role.READ, "/reconcilers");
 
             assertThat(browser.find(".halt").getText())
-                    .containsSubsequence("no traffic", "Suspect", "VLAN 300", "Passed before", "VLAN 200")
+                    .containsSubsequence("no traffic", "Suspect", "VLAN 300", "Earlier suspects", "VLAN 200")
                     .containsSubsequence("revtree revert", "revtree retry");
             assertThat(browser.all("main button")).isEmpty();
         }

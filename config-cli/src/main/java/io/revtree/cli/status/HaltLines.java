@@ -35,7 +35,7 @@ record HaltLines(RolloutHalt halt, Output out, UnaryOperator<String> nextCommand
         if (halt.suspects().size() > SUSPECTS_MAX) {
             line("suspect", "older commits too");
         }
-        halt.passedBefore().forEach(each -> commit("passed there before", each));
+        halt.passedBefore().forEach(each -> commit("earlier suspect, which had passed", each));
         if (halt.held() > 0 || !halt.heldPlaces().isEmpty()) {
             String later =
                     halt.heldPlaces().isEmpty() ? "" : "every later change of " + String.join(", ", halt.heldPlaces());
@@ -43,6 +43,9 @@ record HaltLines(RolloutHalt halt, Output out, UnaryOperator<String> nextCommand
             line("held", targets + (targets.isEmpty() || later.isEmpty() ? "" : ", and ") + later);
         }
         halt.heldCommits().stream().limit(OTHER_COMMITS_MAX).forEach(each -> commit("held", each));
+        if (halt.heldCommits().size() > OTHER_COMMITS_MAX) {
+            line("held", "older commits too");
+        }
         if (halt.note() != null) {
             line("note", halt.note());
         }

@@ -173,7 +173,7 @@ function explanation(page, reconciler, halt, allowed) {
     <dl>
       ${row('Failed', causes.length || error, failure(halt, onBranch))}
       ${row(suspects.length > 1 ? 'Suspects' : 'Suspect', suspects.length, commitList(suspects, onBranch))}
-      ${row('Passed before', passed_before.length, commitList(passed_before, onBranch))}
+      ${row('Earlier suspects', passed_before.length, commitList(passed_before, onBranch))}
       ${row('Held', held || held_places.length || held_commits.length, waiting(halt, onBranch))}
       ${row('Note', note, html`<p class="sentence">${note}</p>`)}
     </dl>

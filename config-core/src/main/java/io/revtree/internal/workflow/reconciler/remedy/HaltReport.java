@@ -65,14 +65,19 @@ public final class HaltReport {
 
     private RolloutHalt withCommits(HaltedTargets targets) {
         Halt halt = targets.halt();
-        NavigableSet<Long> suspects = targets.failed().isEmpty() && !halt.isStop()
-                ? SuspectSearch.commitsOf(halt.changes().values().stream())
-                : search.behind(targets.failed(), RolloutTarget::failedWith).sequences();
+        NavigableSet<Long> held =
+                SuspectSearch.commitsOf(targets.carriers().stream().flatMap(target -> target.changes().stream()));
+        NavigableSet<Long> suspects =
+                search.behind(targets.failed(), RolloutTarget::failedWith).sequences();
+        if (targets.failed().isEmpty() && !halt.isStop()) {
+            // The failed targets have been mended. A commit is still suspect unless it is reverted, or one of them has
+            // not recovered from it.
+            suspects.addAll(SuspectSearch.commitsOf(halt.changes().values().stream()));
+            suspects.removeIf(commit -> halt.cause() != Halt.Cause.UNRECOVERED && !held.contains(commit));
+        }
         NavigableSet<Long> passedBefore =
                 search.passedBefore(halt.cause() == Halt.Cause.CHECK_FAILED ? targets.failed() : List.of());
         passedBefore.removeAll(suspects);
-        NavigableSet<Long> held =
-                SuspectSearch.commitsOf(targets.carriers().stream().flatMap(target -> target.changes().stream()));
         held.removeAll(suspects);
         return explanation(
                 targets,

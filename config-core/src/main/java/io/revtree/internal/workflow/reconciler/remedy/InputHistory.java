@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class InputHistory {
 
     /** The limit on the commits that one search finds. */
     private static final int STEPS_MAX = 100;
+
+    private static final int RECENT_MAX = 12;
 
     /** The name of a whole node or read, which is compared as one value if its fields cannot be. */
     private static final String WHOLE = "";
@@ -67,7 +70,7 @@ final class InputHistory {
     }
 
     /** Returns the newest commits in a range, the newest first. Two that cancel each other out may both be missed. */
-    Stream<CommitStep> steps(long after, long upTo) {
+    private Stream<CommitStep> steps(long after, long upTo) {
         Deque<Range> open = new ArrayDeque<>(List.of(new Range(after, upTo)));
         return Stream.generate(() -> bisect(open))
                 .takeWhile(Optional::isPresent)
@@ -100,8 +103,21 @@ final class InputHistory {
     /** Returns the sequences of the commits in a range whose revert takes some changes back. */
     Set<Long> causesOf(List<Change> changes, long after, long upTo) {
         Set<String> subjects = changes.stream().map(Change::subject).collect(Collectors.toSet());
+        return lasting(steps(after, upTo), subjects::contains);
+    }
+
+    /** Returns the sequences of recent commits whose edits the target has at a sequence, without the one that has added it. */
+    Set<Long> lastingAt(long sequence) {
+        return lasting(
+                steps(0, sequence)
+                        .limit(RECENT_MAX)
+                        .takeWhile(step -> step.before().has(target)),
+                subject -> true);
+    }
+
+    private Set<Long> lasting(Stream<CommitStep> newestFirst, Predicate<String> subjects) {
         Map<Field, List<FieldEdit>> edits = new HashMap<>();
-        steps(after, upTo).forEach(step -> {
+        newestFirst.forEach(step -> {
             Map<Field, Object> before = values(step.before(), subjects);
             Map<Field, Object> later = values(step.after(), subjects);
             Stream.concat(before.keySet().stream(), later.keySet().stream())
@@ -134,18 +150,18 @@ final class InputHistory {
     }
 
     /** Returns the values in a state, for those fields of the target and those reads that some subjects name. */
-    private Map<Field, Object> values(CommitState state, Set<String> subjects) {
+    private Map<Field, Object> values(CommitState state, Predicate<String> subjects) {
         Map<Field, Object> values = new HashMap<>();
         fields(state, target).forEach((name, value) -> {
-            if (name.equals(WHOLE) || subjects.contains(name)) {
+            if (name.equals(WHOLE) || subjects.test(name)) {
                 values.put(new Field(target, name), value);
             }
         });
         for (Read read : reads) {
             String node = read.path().toString();
-            if (subjects.contains(node) && state.isContainer(read.path())) {
+            if (subjects.test(node) && state.isContainer(read.path())) {
                 values.put(new Field(read.text(), WHOLE), state.digest(read));
-            } else if (subjects.contains(node)) {
+            } else if (subjects.test(node)) {
                 fields(state, node).forEach((name, value) -> values.put(new Field(node, name), value));
             }
         }

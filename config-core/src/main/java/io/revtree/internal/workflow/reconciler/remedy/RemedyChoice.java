@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.reconciler.remedy;
 
+import io.revtree.ConfigPath;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.PendingChangeGroup;
@@ -8,14 +9,13 @@ import io.revtree.internal.workflow.reconciler.report.HaltedTargets;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.status.RolloutHalt.Remedy;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +47,10 @@ final class RemedyChoice {
     private final RemedyCommands commands;
     private final HaltedTargets targets;
     private final Halt halt;
+
+    /** The pairs of author and place of the halted changes. */
+    private final Set<List<Object>> haltedScripts;
+
     private final List<Remedy> remedies = new ArrayList<>();
     private @Nullable String note;
 
@@ -60,6 +64,9 @@ final class RemedyChoice {
         this.commands = commands;
         this.targets = targets;
         this.halt = targets.halt();
+        this.haltedScripts = halt.changes().values().stream()
+                .map(change -> List.<Object>of(change.author(), change.place()))
+                .collect(Collectors.toSet());
     }
 
     /** @param passedBefore the last commits that had passed at the targets of a failed check */
@@ -95,9 +102,31 @@ final class RemedyChoice {
             return;
         }
         takeBack(sound, RolloutTarget::failedWith, "suspect");
-        if (!passedBefore.isEmpty() && remedies.size() == 1 && !reverted.isEmpty()) {
-            revertAlso(passedBefore.first());
+        List<Long> suspects = reverted;
+        if (remedies.size() == 1 && !suspects.isEmpty()) {
+            revertAlso("if the held commits like it are bad too, to take all back", suspects, similarHeldCommits());
         }
+        if (!passedBefore.isEmpty() && (!suspects.isEmpty() || remedies.isEmpty())) {
+            long earlier = passedBefore.first();
+            revertAlso(
+                    "if the harm began earlier, to take " + commands.shortId(earlier) + " back"
+                            + (suspects.isEmpty() ? "" : " too"),
+                    suspects,
+                    Set.of(earlier));
+        }
+        if (note == null && halt.cause() == Halt.Cause.CHECK_FAILED) {
+            note = (halt.targets().size() > 1
+                            ? "one check covered all these targets, so only its error tells which is ill; "
+                            : "")
+                    + "no check runs after a revert, so check again then";
+        }
+    }
+
+    /** Returns the commits that would bring other targets a halted value, or another value of the same script. */
+    private Set<Long> similarHeldCommits() {
+        return SuspectSearch.commitsOf(targets.held().stream()
+                .flatMap(target -> Change.primary(target.changes()).stream())
+                .filter(change -> halt.changes().containsKey(change.id()) || hasHaltedAuthorAndPlace(change)));
     }
 
     /**
@@ -120,10 +149,11 @@ final class RemedyChoice {
 
     private boolean isHalted(Change change) {
         return halt.changes().containsKey(change.id())
-                || (halt.cause() == Halt.Cause.UNRECOVERED
-                        && halt.changes().values().stream()
-                                .anyMatch(halted -> halted.author() == change.author()
-                                        && halted.place().equals(change.place())));
+                || (halt.cause() == Halt.Cause.UNRECOVERED && hasHaltedAuthorAndPlace(change));
+    }
+
+    private boolean hasHaltedAuthorAndPlace(Change change) {
+        return haltedScripts.contains(List.of(change.author(), change.place()));
     }
 
     /** Offers the commands that take back some changes of some targets. */
@@ -144,33 +174,38 @@ final class RemedyChoice {
         List<Long> ordinary =
                 all.stream().filter(each -> !check.isUndoing(each)).toList();
         List<Long> commits = ordinary.isEmpty() ? all : ordinary;
-        String objection = commits.stream()
-                .flatMap(each -> Stream.ofNullable(check.objection(each))
-                        .map(harm -> "a revert of " + commands.shortId(each) + " would " + harm))
-                .findFirst()
-                .orElse(null);
-        if (objection == null) {
-            rollBackOrRevert(commits, noun, commits.size() < all.size() ? ", except for reverts and rollbacks" : "");
+        List<Long> harmless = new ArrayList<>();
+        for (long commit : commits) {
+            String harm = check.objection(commit);
+            if (harm == null) {
+                harmless.add(commit);
+            } else {
+                note = "a revert of " + commands.shortId(commit) + " would " + harm;
+            }
         }
-        if (remedies.isEmpty()) {
-            note = Objects.requireNonNullElse(
-                    objection, "no revert takes these changes back, as after a migration or a prune");
-            restoreSources(some.get(0), changes);
+        boolean hasObjection = harmless.size() < commits.size();
+        rollBackOrRevert(harmless, noun, harmless.size() < all.size());
+        if (hasObjection || remedies.isEmpty()) {
+            restoreSources(some, changes);
+            note = hasObjection ? note : "no revert takes these changes back, as after a migration or a prune";
             note += remedies.isEmpty() ? "; commit correct values" : "";
         }
     }
 
     /** A rollback comes first, since it needs neither a review nor waves. It would also keep a value that a revert has written. */
-    private void rollBackOrRevert(List<Long> commits, String noun, String exception) {
+    private void rollBackOrRevert(List<Long> commits, String noun, boolean arePart) {
         Map<Boolean, List<Long>> byWaiting = commits.stream().collect(Collectors.partitioningBy(check::isUnconfirmed));
         List<Long> waiting = byWaiting.getOrDefault(true, List.of());
         List<Long> others = byWaiting.getOrDefault(false, List.of());
         waiting.stream().limit(PARTS_MAX).map(commands::rollback).forEach(remedies::add);
         if (!others.isEmpty()) {
-            String named = (waiting.isEmpty() ? "the " : "the other ")
-                    + noun
-                    + (others.size() == 1 && exception.isEmpty() ? "" : "s");
-            revert("to take " + named + " back" + exception, others);
+            String named = arePart
+                    ? others.size() + " of the " + noun + "s"
+                    : "the " + (waiting.isEmpty() ? "" : "other ") + noun + (others.size() == 1 ? "" : "s");
+            revert(
+                    (waiting.isEmpty() ? "" : "only if the failure remains after that, ") + "to take " + named
+                            + " back",
+                    others);
         }
     }
 
@@ -183,27 +218,31 @@ final class RemedyChoice {
     }
 
     /** An import may add a host and spoil a group in one commit. The nodes from which a target gets its input are then restored singly. */
-    private void restoreSources(RolloutTarget target, Function<RolloutTarget, List<Change>> changes) {
-        long passed = target.pending().since() - 1;
-        check
-                .restorable(
-                        search.behind(List.of(target), changes).sequences(),
-                        search.history(target).sources(),
-                        passed)
-                .entrySet()
-                .stream()
-                .limit(PARTS_MAX)
-                .forEach(node -> remedies.add(commands.restore(node.getKey(), passed, node.getValue())));
+    private void restoreSources(List<RolloutTarget> some, Function<RolloutTarget, List<Change>> changes) {
+        Map<ConfigPath, Remedy> byNode = new LinkedHashMap<>();
+        for (RolloutTarget target : some.subList(0, Math.min(some.size(), SuspectSearch.SEARCHED_MAX))) {
+            if (byNode.size() < PARTS_MAX) {
+                long passed = target.pending().since() - 1;
+                check.restorable(
+                                search.behind(List.of(target), changes).sequences(),
+                                search.history(target).sources(),
+                                passed)
+                        .forEach((node, commits) -> byNode.putIfAbsent(node, commands.restore(node, passed, commits)));
+            }
+        }
+        byNode.values().stream().limit(PARTS_MAX).forEach(remedies::add);
     }
 
-    /** The halt would hold the revert of an earlier commit alone, so this command takes the suspects back too. */
-    private void revertAlso(long earlier) {
-        NavigableSet<Long> all = SuspectSearch.newestFirst(reverted.stream());
-        if (all.add(earlier)
-                && check.objection(earlier) == null
-                && !check.isUndoing(earlier)
-                && !check.isUnconfirmed(earlier)) {
-            revert("if the harm began earlier, to take " + commands.shortId(earlier) + " back too", List.copyOf(all));
+    /** Offers the revert of further commits. The halt could hold that revert alone, so it takes the suspects back too. */
+    private void revertAlso(String purpose, List<Long> suspects, Set<Long> further) {
+        NavigableSet<Long> all = SuspectSearch.newestFirst(suspects.stream());
+        if (all.addAll(further)
+                && all.size() <= REVERTED_MAX
+                && further.stream()
+                        .allMatch(each -> check.objection(each) == null
+                                && !check.isUndoing(each)
+                                && !check.isUnconfirmed(each))) {
+            revert(purpose, List.copyOf(all));
         }
     }
 
@@ -215,7 +254,7 @@ final class RemedyChoice {
      */
     private void offerRetry(boolean takesBack) {
         if (targets.failed().isEmpty()) {
-            remedies.add(commands.retry("if these changes are sound, to try them on the next target", halt));
+            remedies.add(commands.retry("only if these changes are sound, since another target then gets them", halt));
             return;
         }
         RolloutTarget first = targets.failed().get(0);
@@ -223,7 +262,7 @@ final class RemedyChoice {
             note = "the halt also ends when " + first.path() + " succeeds in a later call";
         }
         if (halt.cause() == Halt.Cause.CHECK_FAILED) {
-            remedies.add(commands.retry("if the check has failed for another reason, and that is mended", halt));
+            remedies.add(commands.retry("to check again, after a revert or a repair", halt));
         } else if (!takesBack && !first.isAbsent()) {
             remedies.add(commands.retry("after a repair of the device", halt));
         } else if (halt.cause() == Halt.Cause.REFUSED && hasPassedElsewhere()) {

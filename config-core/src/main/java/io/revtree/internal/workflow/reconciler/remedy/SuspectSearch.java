@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.reconciler.remedy;
 
-import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
@@ -29,7 +28,7 @@ record SuspectSearch(LedgerRecords records, Timeline timeline) {
     private static final int PASSED_MAX = 3;
 
     /** The number of targets whose history is searched. The others contribute the commits that their changes name. */
-    private static final int SEARCHED_MAX = 20;
+    static final int SEARCHED_MAX = 20;
 
     /**
      * The result of a search.
@@ -71,15 +70,17 @@ record SuspectSearch(LedgerRecords records, Timeline timeline) {
         return new Suspects(all, areTooMany);
     }
 
-    /** Returns the last commits that some targets have passed, without the one that has added a target. */
+    /** Returns the last commits that some targets have passed, and that are not reverted. */
     NavigableSet<Long> passedBefore(List<RolloutTarget> failed) {
-        Stream<Long> last = failed.stream()
-                .limit(SEARCHED_MAX)
-                .flatMap(target -> history(target)
-                        .steps(0, target.pending().since() - 1)
-                        .limit(PASSED_MAX)
-                        .takeWhile(step -> step.before().has(target.path())))
-                .map(CommitStep::sequence);
+        Stream<Long> last = failed.stream().limit(SEARCHED_MAX).flatMap(target -> {
+            // A retry makes a target due at the head, which it has passed.
+            boolean isRetried =
+                    target.failedWith().stream().allMatch(change -> change.kind() == Change.Kind.REPETITION);
+            long passed = target.pending().since() - (isRetried ? 0 : 1);
+            return history(target)
+                    .lastingAt(Math.min(passed, timeline.head().commit().sequence()))
+                    .stream();
+        });
         return newestFirst(newestFirst(last).stream().limit(PASSED_MAX));
     }
 
