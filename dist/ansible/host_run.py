@@ -148,8 +148,7 @@ class HostRun:
             self.unreachable.append(f"{place}: {reason(self.failed_items.get(host.name, values))}")
         elif outcome == "failed":
             self.failed.append(f"{place} failed: {reason(self.failed_items.get(host.name, values))}")
-        self.handlers.task_ends(host, has_changed=outcome == "ok" and bool(values.get("changed")),
-                                has_failed=outcome in ("failed", "unreachable"))
+        self.handlers.task_ends(host, outcome, is_changed=bool(values.get("changed")))
 
 
 def parts(result: Any) -> tuple[Any, Any, Any]:

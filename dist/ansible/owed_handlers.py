@@ -12,10 +12,12 @@ from collections import Counter
 from typing import Any, Callable, Iterator, NamedTuple
 
 from notifications import handlers_of, is_handler, notifiable
+from owed_changes import OwedChanges
 from private_parts import around, require
 from tree_inventory import Refusal
 
 LOST = "lost"  # the entry of a note for an earlier call that has left none
+CHANGED = "changed"  # the first word of the entry with the keys of the owed changes
 
 
 class Debt(NamedTuple):
@@ -42,7 +44,8 @@ class OwedHandlers:
         self.target = target
         self.leave_note = leave_note
         self.is_removal = is_removal
-        self.inherited, self.is_lost = parse(note)
+        self.inherited, changes, self.is_lost = parse(note)
+        self.changes = OwedChanges(target, changes, self.is_lost)
         self.notified: Debts = {}
         # By host: the debts that its running task may cause, those that its running handler pays, and the key of its last task.
         self.possible: dict[str, Debts] = {}
@@ -70,6 +73,7 @@ class OwedHandlers:
         require(Handler, "notify_host", "get_ds", "get_path", "_role")
         require(Play, "compile", "get_loader", "get_variable_manager")
         around(Playbook, "get_plays", lambda get, _: Plays(get()))
+        self.changes.install()
 
     def names(self) -> str:
         return ", ".join(dict.fromkeys(f"'{debt.handler}'" for debt in self.debts()))
@@ -79,7 +83,12 @@ class OwedHandlers:
         return {debt: task for part in parts for debt, task in part.items()}
 
     def write_note(self) -> None:
-        entries = [*[LOST] * self.is_lost, *([*debt, task] for debt, task in self.debts().items())]
+        debts = self.debts()
+        entries = [*[LOST] * self.is_lost, *([*debt, task] for debt, task in debts.items())]
+        owed = [(host.name, handler) for run in self.runs for label, handler in handlers_of(run.play).items()
+                for host in run.hosts if self.debt(run, host, label) in debts] if debts else []
+        if changes := self.changes.owed(owed):
+            entries.append(" ".join([CHANGED, *changes]))
         note = json.dumps(entries, separators=(",", ":")) if entries else ""
         if note != self.note:
             self.note = note
@@ -96,6 +105,7 @@ class OwedHandlers:
 
     def play_starts(self, play: Any, hosts: list[Any]) -> None:
         self.settle(*self.paying)
+        self.changes.play_starts()
         if self.repeated is None:
             self.runs.append(PlayRun(self.key(play), play, hosts))
             return
@@ -131,11 +141,14 @@ class OwedHandlers:
             elif debt not in self.paid:
                 self.inherited.setdefault(debt, "")
                 handler.notify_host(host)
+        self.changes.task_starts(run.play, host.name, task)
         self.write_note()
 
-    def task_ends(self, host: Any, has_changed: bool, has_failed: bool) -> None:
+    def task_ends(self, host: Any, outcome: str, is_changed: bool) -> None:
+        self.changes.task_ends(host.name, outcome, is_changed)
+        has_failed = outcome in ("failed", "unreachable")
         possible = self.possible.pop(host.name, {})
-        if has_changed or has_failed:
+        if (is_changed and outcome == "ok") or has_failed:
             self.notified.update(possible)
         if has_failed:
             self.notified.update(self.paying.pop(host.name, {}))
@@ -186,10 +199,12 @@ class OwedHandlers:
         return f"the owed handlers {gone} are dropped, because no play for this host has them" if gone else ""
 
 
-def parse(note: str | None) -> tuple[Debts, bool]:
-    """Returns the debts in a note, and whether a call has been lost. The note of another driver counts as a lost call."""
+def parse(note: str | None) -> tuple[Debts, set[str], bool]:
+    """Returns the debts and the changes in a note, and whether a call has been lost. The note of another driver counts as a lost call."""
     try:
         entries = [LOST] if note is None else json.loads(note or "[]")
-        return {Debt(*entry[:-1]): entry[-1] for entry in entries if entry != LOST}, LOST in entries
+        lists = [entry for entry in entries if str(entry).startswith(f"{CHANGED} ")]
+        debts = {Debt(*entry[:-1]): entry[-1] for entry in entries if entry not in (LOST, *lists)}
+        return debts, {key for entry in lists for key in entry.split()[1:]}, LOST in entries
     except (ValueError, TypeError):
-        return {}, True
+        return {}, set(), True

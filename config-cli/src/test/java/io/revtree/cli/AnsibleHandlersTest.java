@@ -78,7 +78,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             restart | restart            | tasks: [{WRITE, notify: topic}], handlers: [{name: a, listen: topic, raw: sh step a}, {listen: topic, raw: sh step restart}, OTHER]
             restart | restart            | tasks: [{WRITE, notify: a}], handlers: [{name: a, raw: sh step a, notify: restart}, {RESTART}, OTHER]
-            later   | restart            | tasks: [{WRITE, notify: '{{ word }}'}, {raw: sh step later, when: r is changed}], handlers: [{RESTART}, OTHER]
+            later   | later restart      | tasks: [{WRITE, notify: '{{ word }}'}, {raw: sh step later, when: r is changed}], handlers: [{RESTART}, OTHER]
             later   | later restart      | tasks: [{WRITE, notify: 're{{ item }}', loop: [start]}, raw: sh step later], handlers: [{RESTART}, OTHER]
             later   | later restart      | tasks: [{block: [{WRITE}], notify: restart}, raw: sh step later], handlers: [{RESTART}, OTHER]
             restart | early restart test | pre_tasks: [raw: sh step early], tasks: [include_tasks: included.yml, meta: flush_handlers, raw: sh step test], handlers: [{RESTART}]
@@ -94,6 +94,59 @@ class AnsibleHandlersTest extends AnsibleLab {
 
         assertThat(call(1, 0)).isEqualTo(steps);
         assertThat(note).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            restart ; restart       ; tasks: [{WRITE, notify: restart}], handlers: [{RESTART, when: r is changed}]
+            later   ; a later b     ; tasks: [{WRITE, notify: b}, {raw: sh step a, when: r.changed}, raw: sh step later], handlers: [{name: b, raw: sh step b, when: r.changed}]
+            a       ; a b           ; tasks: [{WRITE, loop: [a, b, c], when: item != 'c', notify: all}], handlers: [{name: all, raw: 'sh step {{ item.item }}', loop: "{{ r.results | selectattr('changed') | list }}"}]
+            later   ; later restart ; tasks: [{WRITE}, {debug: , when: r is changed}, raw: sh step later, {RESTART, when: r is changed}]
+            restart ; part restart  ; tasks: [{WRITE}, {include_tasks: parts.yml, when: r is changed}]
+            restart ; restart       ; tasks: [{stat: path=done1, register: s}, {WRITE, when: not s.stat.exists}, {RESTART, when: r is changed}]
+            later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}, raw: sh step later]
+            later   ; later         ; tasks: [{WRITE}, {block: [include_tasks: parts.yml], when: r is changed}, raw: sh step later]
+            later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}]}, {hosts: localhost, tasks: [raw: sh step later]
+            later   ; later         ; tasks: [{WRITE}, {debug: , register: r}, raw: sh step later, {raw: sh step seed, when: r is changed}]
+            """)
+    void theNextCallSeesAChangeWhoseFollowUpHasNotSucceeded(String failing, String steps, String play)
+            throws Exception {
+        theNextCallRunsJustTheOwedHandlers(failing, steps, play);
+    }
+
+    @Test
+    void aRegisteredChangeOutlastsKillsFailuresAndEdits() throws Exception {
+        String playbook = """
+                - hosts: all
+                  tasks:
+                  - {raw: sh step first, changed_when: false}
+                  - {raw: sh step write, register: g, changed_when: g.rc == 99}
+                  - {RESTART, when: g is changed, changed_when: false}
+                """;
+        file("site.yml", playbook);
+        cli.file("kill-write", "");
+        call(1, 137);
+        Files.move(folder.resolve("kill-write"), folder.resolve("fail-first"));
+        call(2, 2);
+        Files.move(folder.resolve("fail-first"), folder.resolve("kill-restart"));
+        call(3, 137);
+        Files.delete(folder.resolve("kill-restart"));
+        callThatFailsAt("restart");
+        file("site.yml", "\n\n" + playbook);
+
+        assertThat(call(1, 0)).isEqualTo("first write restart");
+    }
+
+    @Test
+    void aLostCallIsFollowedOnlyByTheChangesThatHandlersMention() throws Exception {
+        file("site.yml", """
+                - hosts: all
+                  tasks: [{debug: , register: db}, {raw: sh step seed, when: db is changed}, {debug: , register: g, notify: restart}]
+                  handlers: [{RESTART, when: g is changed}]
+                """);
+        news = LOST;
+
+        assertThat(call(1, 0)).isEqualTo("restart");
     }
 
     @Test
