@@ -1,6 +1,8 @@
 """The registered changes whose follow-up work has not succeeded. A later run would skip a task or handler with `when: result is changed`.
 
 The next call sees such a result as changed again. Only the variable differs, so the task notifies no handler that has already succeeded.
+A doubt suffices for a handler, but not for an ordinary task, which may import a seed into a database. So only handlers see a change that
+is not certain, as of a task that was cut off, or of a single item of a loop.
 """
 
 import os
@@ -9,9 +11,11 @@ import zlib
 from collections import Counter
 from typing import Any, Mapping, NamedTuple
 
-from notifications import handlers_of, texts
+from notifications import handlers_of, is_handler, texts
 from private_parts import around, require
 from tree_inventory import TEMPLATE
+
+UNCERTAIN = "?"  # the end of the key of a change that may not have happened
 
 # These actions only prepare or announce the work that follows a change.
 WITHOUT_WORK = ("assert", "debug", "set_fact", "include", "include_role", "include_tasks", "include_vars")
@@ -46,17 +50,20 @@ class OwedChanges:
 
         def get_vars(original: Any, _: Any, *args: Any, **named: Any) -> Any:
             variables, host = original(*args, **named), named.get("host")
+            for_handler = is_handler(named.get("task"))
             for (owner, name), key in self.changed.items():
-                if key in self.forced and host is not None and host.name == owner and name in variables:
-                    variables[name] = as_changed(variables[name])
+                is_shown = key in self.forced and (for_handler or not key.endswith(UNCERTAIN))
+                if is_shown and host is not None and host.name == owner and name in variables:
+                    variables[name] = as_changed(variables[name], with_items=for_handler)
             return variables
 
         require(Task, "_parent")
-        around(VariableManager, "get_vars", get_vars, "host")
+        around(VariableManager, "get_vars", get_vars, "host", "task")
 
     def owed(self, handlers: list[tuple[str, Any]]) -> list[str]:
         """Returns the keys for the note, given the owed handlers with their hosts."""
-        running = [key for step in self.steps.values() for key in (*step.follows, *filter(None, step.registers.values()))]
+        running = [key for step in self.steps.values() for key in step.follows]
+        running += [key + UNCERTAIN for step in self.steps.values() for key in step.registers.values() if key]
         needed = [key for host, handler in handlers for key in self.followed_by(host, handler)]
         return sorted({*self.inherited, *self.waiting, *self.failed, *running, *needed})
 
@@ -88,18 +95,18 @@ class OwedChanges:
         if step.follows and outcome != "skipped" and step.task.action.rpartition(".")[2] not in WITHOUT_WORK:
             self.has_follow_up_run = True
             self.waiting -= step.follows
-        # A doubt suffices for a handler, but not for an ordinary task, which may import a seed.
         is_doubtful = outcome == "failed" or (self.is_lost and outcome != "skipped")
         for name, key in step.registers.items():
             self.changed.pop((host, name), None)
-            if key in self.inherited or (key and is_doubtful and any(name in mentions(each) for each in handlers_of(step.play).values())):
-                self.inherited.discard(key)
-                if outcome != "failed":
-                    self.forced.add(key)
-            elif not (key and (is_changed or outcome == "unreachable")):
-                continue
-            self.changed[host, name] = key
-            self.waiting.add(key)
+            earlier = self.inherited & {key, key + UNCERTAIN}
+            self.inherited -= earlier
+            is_replayed = bool(earlier) or (is_doubtful and any(name in mentions(each) for each in handlers_of(step.play).values()))
+            if key and (is_replayed or is_changed or outcome == "unreachable"):
+                owed = key if is_changed or key in earlier else key + UNCERTAIN
+                self.changed[host, name] = owed
+                self.waiting.add(owed)
+                if is_replayed and outcome != "failed":
+                    self.forced.add(owed)
         self.steps[host] = step._replace(registers={})
 
 
@@ -112,11 +119,12 @@ def mentions(task: Any) -> set[str]:
     return {*re.findall(r"(?<![\w.])\w+", re.sub(r"'[^']*'|\"[^\"]*\"", " ", code)), *mentions(task._parent)}
 
 
-def as_changed(result: Any) -> Any:
-    """Returns a task's result as changed, with all items of its loop that are not skipped. Another value stays as it is."""
+def as_changed(result: Any, with_items: bool) -> Any:
+    """Returns a task's result as changed, and perhaps all items of its loop that are not skipped. Another value stays as it is."""
     if not isinstance(result, Mapping) or "changed" not in result:
         return result
     changed: dict[str, Any] = {**result, "changed": True}
-    if isinstance(result.get("results"), list):
-        changed["results"] = [item if isinstance(item, Mapping) and item.get("skipped") else as_changed(item) for item in result["results"]]
+    if with_items and isinstance(result.get("results"), list):
+        changed["results"] = [item if isinstance(item, Mapping) and item.get("skipped") else as_changed(item, with_items)
+                              for item in result["results"]]
     return changed

@@ -107,6 +107,7 @@ class AnsibleHandlersTest extends AnsibleLab {
             later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}, raw: sh step later]
             later   ; later         ; tasks: [{WRITE}, {block: [include_tasks: parts.yml], when: r is changed}, raw: sh step later]
             later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}]}, {hosts: localhost, tasks: [raw: sh step later]
+            later   ; later         ; tasks: [{WRITE, loop: [new, old]}, raw: sh step later, {raw: 'sh step seed', loop: '{{ r.results }}', when: item is changed and item.item == 'old'}]
             later   ; later         ; tasks: [{WRITE}, {debug: , register: r}, raw: sh step later, {raw: sh step seed, when: r is changed}]
             """)
     void theNextCallSeesAChangeWhoseFollowUpHasNotSucceeded(String failing, String steps, String play)
@@ -120,13 +121,14 @@ class AnsibleHandlersTest extends AnsibleLab {
                 - hosts: all
                   tasks:
                   - {raw: sh step first, changed_when: false}
-                  - {raw: sh step write, register: g, changed_when: g.rc == 99}
-                  - {RESTART, when: g is changed, changed_when: false}
+                  - {WRITE}
+                  - {raw: sh step between, changed_when: false}
+                  - {RESTART, when: r is changed, changed_when: false}
                 """;
         file("site.yml", playbook);
-        cli.file("kill-write", "");
+        cli.file("kill-between", "");
         call(1, 137);
-        Files.move(folder.resolve("kill-write"), folder.resolve("fail-first"));
+        Files.move(folder.resolve("kill-between"), folder.resolve("fail-first"));
         call(2, 2);
         Files.move(folder.resolve("fail-first"), folder.resolve("kill-restart"));
         call(3, 137);
@@ -134,7 +136,23 @@ class AnsibleHandlersTest extends AnsibleLab {
         callThatFailsAt("restart");
         file("site.yml", "\n\n" + playbook);
 
-        assertThat(call(1, 0)).isEqualTo("first write restart");
+        assertThat(call(1, 0)).isEqualTo("first between restart");
+    }
+
+    @Test
+    void onlyHandlersSeeAChangeInATaskThatWasCutOff() throws Exception {
+        file("site.yml", """
+                - hosts: all
+                  tasks:
+                  - {raw: sh step write, register: g, changed_when: g.rc == 99, notify: restart}
+                  - {raw: sh step seed, when: g is changed}
+                  handlers: [{RESTART, when: g is changed}]
+                """);
+        cli.file("kill-write", "");
+        call(1, 137);
+        Files.delete(folder.resolve("kill-write"));
+
+        assertThat(call(2, 0)).isEqualTo("write restart");
     }
 
     @Test
