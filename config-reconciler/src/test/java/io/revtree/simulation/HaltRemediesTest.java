@@ -173,7 +173,7 @@ class HaltRemediesTest {
             fleet.setMtu(2000);
             fleet.callsIn(30);
             Remedy checkAgain = halt().remedies().get(2);
-            assertThat(halt().note()).contains("check again");
+            assertThat(halt().note()).contains("check it again");
             operator.pasteFirst();
             fleet.callsIn(10);
             operator.paste(checkAgain);
@@ -284,7 +284,7 @@ class HaltRemediesTest {
             fleet.root().put(path("t"), node("t", REFUSED));
             fleet.callsIn(5);
 
-            assertThat(halt().note()).startsWith(path("t") + " has never passed");
+            assertThat(halt().note()).startsWith(path("t") + " is new or moved");
             assertThat(commands()).containsExactly("retry push " + path("t"));
         });
     }

@@ -98,7 +98,7 @@ final class RemedyChoice {
                 .toList();
         if (sound.isEmpty()) {
             note = targets.failed().get(0).path()
-                    + " has never passed under this path, so no revert mends it; correct its values, or repair the device";
+                    + " is new or moved and has never passed, so no revert mends it; correct its values, or repair the device";
             return;
         }
         takeBack(sound, RolloutTarget::failedWith, "suspect");
@@ -116,9 +116,9 @@ final class RemedyChoice {
         }
         if (note == null && halt.cause() == Halt.Cause.CHECK_FAILED) {
             note = (halt.targets().size() > 1
-                            ? "one check covered all these targets, so only its error tells which is ill; "
+                            ? "the check covered these targets together, so some may be healthy; "
                             : "")
-                    + "no check runs after a revert, so check again then";
+                    + "after a revert, a target counts as applied even if it is still ill, so check it again";
         }
     }
 
@@ -160,7 +160,7 @@ final class RemedyChoice {
     private void takeBack(List<RolloutTarget> some, Function<RolloutTarget, List<Change>> changes, String noun) {
         SuspectSearch.Suspects found = search.behind(some, changes);
         if (found.sequences().isEmpty()) {
-            note = "no commit has changed " + some.get(0).path() + " since it has passed";
+            note = some.get(0).path() + " has only values with which it has passed before";
             return;
         } else if (found.areTooMany()) {
             note = "a target has missed more than " + SuspectSearch.PER_TARGET_MAX
