@@ -39,13 +39,13 @@ Debts = dict[Debt, str]
 class OwedHandlers:
     """The debts of one call, which follow the events of its run."""
 
-    def __init__(self, target: str, note: str | None, leave_note: Callable[[str], None], is_removal: bool) -> None:
+    def __init__(self, target: str, note: str | None, leave_note: Callable[[str], None], is_removal: bool, is_retry: bool) -> None:
         """Begins with the note of the last call, which is empty if that has succeeded, and None if it has left none."""
         self.target = target
         self.leave_note = leave_note
         self.is_removal = is_removal
         self.inherited, changes, self.is_lost = parse(note)
-        self.changes = OwedChanges(target, changes, self.is_lost)
+        self.changes = OwedChanges(target, changes, self.is_lost, is_retry)
         self.notified: Debts = {}
         # By host: the debts that its running task may cause, those that its running handler pays, and the key of its last task.
         self.possible: dict[str, Debts] = {}
@@ -83,11 +83,8 @@ class OwedHandlers:
         return {debt: task for part in parts for debt, task in part.items()}
 
     def write_note(self) -> None:
-        debts = self.debts()
-        entries = [*[LOST] * self.is_lost, *([*debt, task] for debt, task in debts.items())]
-        owed = [(host.name, handler) for run in self.runs for label, handler in handlers_of(run.play).items()
-                for host in run.hosts if self.debt(run, host, label) in debts] if debts else []
-        if changes := self.changes.owed(owed):
+        entries = [*[LOST] * self.is_lost, *([*debt, task] for debt, task in self.debts().items())]
+        if changes := self.changes.owed():
             entries.append(" ".join([CHANGED, *changes]))
         note = json.dumps(entries, separators=(",", ":")) if entries else ""
         if note != self.note:
@@ -195,6 +192,11 @@ class OwedHandlers:
         if unpaid := [debt.handler for debt, places in homes.items() if debt in places or places - self.paid]:
             self.write_note()
             raise Refusal(f"the handler '{unpaid[0]}' is owed since an earlier call, but Ansible has not run it; check --skip-tags")
+        if skipped := self.changes.report():
+            self.notified.clear()
+            self.is_lost = False
+            self.write_note()
+            raise Refusal(skipped)
         gone = ", ".join(f"'{debt.handler}'" for debt, places in homes.items() if not places)
         return f"the owed handlers {gone} are dropped, because no play for this host has them" if gone else ""
 

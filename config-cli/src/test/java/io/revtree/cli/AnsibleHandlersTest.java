@@ -78,7 +78,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             restart | restart            | tasks: [{WRITE, notify: topic}], handlers: [{name: a, listen: topic, raw: sh step a}, {listen: topic, raw: sh step restart}, OTHER]
             restart | restart            | tasks: [{WRITE, notify: a}], handlers: [{name: a, raw: sh step a, notify: restart}, {RESTART}, OTHER]
-            later   | later restart      | tasks: [{WRITE, notify: '{{ word }}'}, {raw: sh step later, when: r is changed}], handlers: [{RESTART}, OTHER]
+            later   | later restart      | tasks: [{WRITE, notify: '{{ word }}'}, raw: sh step later], handlers: [{RESTART}, OTHER]
             later   | later restart      | tasks: [{WRITE, notify: 're{{ item }}', loop: [start]}, raw: sh step later], handlers: [{RESTART}, OTHER]
             later   | later restart      | tasks: [{block: [{WRITE}], notify: restart}, raw: sh step later], handlers: [{RESTART}, OTHER]
             restart | early restart test | pre_tasks: [raw: sh step early], tasks: [include_tasks: included.yml, meta: flush_handlers, raw: sh step test], handlers: [{RESTART}]
@@ -99,60 +99,58 @@ class AnsibleHandlersTest extends AnsibleLab {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             restart ; restart       ; tasks: [{WRITE, notify: restart}], handlers: [{RESTART, when: r is changed}]
-            later   ; a later b     ; tasks: [{WRITE, notify: b}, {raw: sh step a, when: r.changed}, raw: sh step later], handlers: [{name: b, raw: sh step b, when: r.changed}]
+            later   ; later b       ; tasks: [{WRITE, notify: b}, {raw: sh step a, when: r.changed}, raw: sh step later], handlers: [{name: b, raw: sh step b, when: r.changed}]
             a       ; a b           ; tasks: [{WRITE, loop: [a, b, c], when: item != 'c', notify: all}], handlers: [{name: all, raw: 'sh step {{ item.item }}', loop: "{{ r.results | selectattr('changed') | list }}"}]
-            later   ; later restart ; tasks: [{WRITE}, {debug: , when: r is changed}, raw: sh step later, {RESTART, when: r is changed}]
-            restart ; part restart  ; tasks: [{WRITE}, {include_tasks: parts.yml, when: r is changed}]
-            restart ; restart       ; tasks: [{stat: path=done1, register: s}, {WRITE, when: not s.stat.exists}, {RESTART, when: r is changed}]
             later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}, raw: sh step later]
             later   ; later         ; tasks: [{WRITE}, {block: [include_tasks: parts.yml], when: r is changed}, raw: sh step later]
             later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}]}, {hosts: localhost, tasks: [raw: sh step later]
-            later   ; later         ; tasks: [{WRITE, loop: [new, old]}, raw: sh step later, {raw: 'sh step seed', loop: '{{ r.results }}', when: item is changed and item.item == 'old'}]
             later   ; later         ; tasks: [{WRITE}, {debug: , register: r}, raw: sh step later, {raw: sh step seed, when: r is changed}]
             """)
-    void theNextCallSeesAChangeWhoseFollowUpHasNotSucceeded(String failing, String steps, String play)
+    void anOwedHandlerSeesItsChangeAndAFinishedFollowUpIsNotRepeated(String failing, String steps, String play)
             throws Exception {
         theNextCallRunsJustTheOwedHandlers(failing, steps, play);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            restart ; tasks: [{WRITE}, {RESTART, when: r is changed}]
+            later   ; tasks: [{WRITE}, raw: sh step later, {raw: sh step seed, when: r is changed}]
+            later   ; tasks: [{WRITE}, {raw: sh step stop, when: r is changed}, raw: sh step later, {raw: sh step start, when: r is changed}]
+            restart ; tasks: [{WRITE}, {include_tasks: parts.yml, when: r is changed}]
+            restart ; tasks: [{WRITE}, {set_fact: {again: true}, when: r is changed}, {RESTART, when: again is defined}]
+            restart ; tasks: [{WRITE, loop: [a, b]}, {RESTART, loop: '{{ r.results }}', when: item is changed}]
+            restart ; tasks: [{stat: path=done1, register: s}, {WRITE, when: not s.stat.exists}, {RESTART, when: r is changed}]
+            """)
+    void aSkippedFollowUpFailsTheCallUntilTheOperatorRetriesIt(String failing, String play) throws Exception {
+        file("site.yml", "[{hosts: all, " + play + "}]");
+        callThatFailsAt(failing);
+
+        assertThat(call(1, 65)).isIn("", "later");
+        call(1, 65); // for another change
+        news = news.replace("\"tried\": {}", "\"tried\": {\"word\": \"restart\"}");
+        assertThat(call(1, 0)).isIn("", "later");
+    }
+
     @Test
-    void aRegisteredChangeOutlastsKillsFailuresAndEdits() throws Exception {
+    void aRegisteredChangeOutlastsKillsFailuresAndEditsUntilItsFollowUpRuns() throws Exception {
         String playbook = """
                 - hosts: all
                   tasks:
                   - {raw: sh step first, changed_when: false}
                   - {WRITE}
-                  - {raw: sh step between, changed_when: false}
                   - {RESTART, when: r is changed, changed_when: false}
                 """;
         file("site.yml", playbook);
-        cli.file("kill-between", "");
+        cli.file("kill-restart", "");
         call(1, 137);
-        Files.move(folder.resolve("kill-between"), folder.resolve("fail-first"));
+        Files.move(folder.resolve("kill-restart"), folder.resolve("fail-first"));
         call(2, 2);
-        Files.move(folder.resolve("fail-first"), folder.resolve("kill-restart"));
-        call(3, 137);
-        Files.delete(folder.resolve("kill-restart"));
-        callThatFailsAt("restart");
+        Files.delete(folder.resolve("fail-first"));
         file("site.yml", "\n\n" + playbook);
+        call(3, 65);
 
-        assertThat(call(1, 0)).isEqualTo("first between restart");
-    }
-
-    @Test
-    void onlyHandlersSeeAChangeInATaskThatWasCutOff() throws Exception {
-        file("site.yml", """
-                - hosts: all
-                  tasks:
-                  - {raw: sh step write, register: g, changed_when: g.rc == 99, notify: restart}
-                  - {raw: sh step seed, when: g is changed}
-                  handlers: [{RESTART, when: g is changed}]
-                """);
-        cli.file("kill-write", "");
-        call(1, 137);
-        Files.delete(folder.resolve("kill-write"));
-
-        assertThat(call(2, 0)).isEqualTo("write restart");
+        Files.delete(folder.resolve("done1")); // as if a revert had changed the file
+        assertThat(call(1, 0)).isEqualTo("first restart");
     }
 
     @Test
