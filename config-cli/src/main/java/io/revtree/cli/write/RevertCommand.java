@@ -2,6 +2,7 @@ package io.revtree.cli.write;
 
 import io.revtree.service.request.Write;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,15 +17,18 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  revtree revert main~2", "  revtree revert main~2 main~5"})
 public final class RevertCommand extends MergingCommand {
 
+    @Parameters(index = "0", paramLabel = "REV", description = "The commit to undo.")
+    private String first = "";
+
     @Parameters(
-            index = "0..*",
-            arity = "1..*",
-            paramLabel = "REV",
-            description = "The commits to undo, at most 100, in any order. They are undone newest first.")
-    private List<String> revisions = List.of();
+            index = "1..*",
+            paramLabel = "MORE",
+            description = "Further commits, up to 100 in all, in any order. They are undone newest first.")
+    private List<String> more = List.of();
 
     @Override
     Request prepare() {
-        return tree -> new Write.Revert(revisions);
+        return tree ->
+                new Write.Revert(Stream.concat(Stream.of(first), more.stream()).toList());
     }
 }
