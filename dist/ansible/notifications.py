@@ -68,7 +68,7 @@ def notifiable(play: Any, host: Any, task: Any) -> dict[str, Any]:
     found = []
     for notification in notifications:
         is_taken = False
-        # Of several handlers with one name, Ansible takes the first one of the last block.
+        # Ansible takes the first handler of a name in the last block that has one.
         for handler in (each for block in reversed(play.handlers) for each in block.block if is_handler(each)):
             name = str(evaluator(play, None, handler)(handler.name) or "")
             role = handler._role

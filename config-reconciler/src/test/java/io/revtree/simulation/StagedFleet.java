@@ -100,7 +100,7 @@ final class StagedFleet {
 
     Consumer<Target<Switch>> duringCall = target -> {};
 
-    /** Whether the check fails whatever the devices have. */
+    /** The switch that makes every check fail, whatever the devices have. */
     boolean checkFails;
 
     private final List<String> calls = new ArrayList<>();

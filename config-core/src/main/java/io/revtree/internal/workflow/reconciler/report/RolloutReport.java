@@ -44,7 +44,7 @@ public final class RolloutReport {
 
     private volatile @Nullable List<Rollout> open;
 
-    /** Empty if no wave is open, and null until it is needed. */
+    /** The text for the open wave; empty if none is open, and null until it is needed. */
     private volatile @Nullable String openWave;
 
     /** Creates a report that names no commits. */
