@@ -41,6 +41,7 @@ class PackageOrderTest {
             "io.revtree.service.text",
             "io.revtree.service.folder",
             "io.revtree.service.table",
+            "io.revtree.service.shape",
             "io.revtree.service.reversal",
             AGENT,
             NOTIFY,

@@ -4,6 +4,7 @@ import io.revtree.ConfigPath;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.service.shape.InferredNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.revtree.cli.draft;
 
 import com.google.protobuf.DescriptorProtos.FieldOptions;
+import io.revtree.service.shape.DataPlace;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,10 @@
 package io.revtree.cli.draft;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.ValueTrait;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +32,16 @@ public record InferredType(
         OPTIONAL,
         LIST,
         TEXT_MAP,
-        INTEGER_MAP
+        INTEGER_MAP;
+
+        /** Returns the shape of the single values that such a field would hold. */
+        public DataShape itemsOf(DataShape shape) {
+            return switch (this) {
+                case ALWAYS, OPTIONAL -> shape;
+                case LIST -> Objects.requireNonNullElseGet(shape.elements(), DataShape::new);
+                case TEXT_MAP, INTEGER_MAP -> shape.becomeMap();
+            };
+        }
     }
 
     public static InferredType of(String item) {
@@ -59,6 +71,13 @@ public record InferredType(
 
     public boolean isMap() {
         return cardinality == Cardinality.TEXT_MAP || cardinality == Cardinality.INTEGER_MAP;
+    }
+
+    /** Returns whether a field of this type would take a null or an empty collection for absence. */
+    public boolean losesValuesOf(DataShape shape) {
+        return cardinality == Cardinality.OPTIONAL
+                ? shape.has(ValueTrait.NULL) && !item.equals(VALUE)
+                : shape.has(ValueTrait.NULL) || shape.has(ValueTrait.EMPTY);
     }
 
     /** Returns whether the values are free JSON. */

@@ -1,6 +1,8 @@
 package io.revtree.cli.draft;
 
 import io.revtree.cli.draft.InferredMessage.InferredField;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.InferredNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -24,6 +24,7 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.options.ChildNode;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
+import io.revtree.service.shape.InferredNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

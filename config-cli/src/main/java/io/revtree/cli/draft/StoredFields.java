@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
+import io.revtree.service.shape.InferredNames;
 import io.revtree.service.table.Cells;
 import java.util.ArrayList;
 import java.util.HashSet;

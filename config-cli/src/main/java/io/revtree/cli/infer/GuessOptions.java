@@ -1,10 +1,12 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.DataPlace;
-import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.proto.json.Misspelling;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.Cells;
 import io.revtree.service.value.Arguments;
 import java.nio.file.Files;
@@ -87,28 +89,28 @@ public final class GuessOptions {
             return false;
         }
         objectPlaces.add(place.path());
-        return shape.entries != null || maps.contains(place.path()) || LikelyMaps.isMap(shape, place);
+        return shape.entries() != null || maps.contains(place.path()) || LikelyMaps.isMap(shape, place);
     }
 
     /** Marks or unmarks everything within a field that an option names. */
     void overruleSecret(DataShape field, DataPlace place) {
         fieldPlaces.add(place.path());
         if (plain.contains(place.path())) {
-            within(field).forEach(shape -> shape.traits.remove(ValueTrait.SECRET));
+            within(field).forEach(shape -> shape.traits().remove(ValueTrait.SECRET));
         } else if (namesSecret(place)) {
             if (field.isOnly(ValueTrait.BOOL)) {
                 throw new UsageFault(place.path() + " has only bools, which cannot be sealed; leave out " + SECRET);
             }
             within(field)
                     .filter(shape -> !shape.isOnly(ValueTrait.BOOL))
-                    .forEach(shape -> shape.traits.add(ValueTrait.SECRET));
+                    .forEach(shape -> shape.traits().add(ValueTrait.SECRET));
         }
     }
 
     private static Stream<DataShape> within(DataShape shape) {
         return Stream.concat(
                 Stream.of(shape),
-                Stream.concat(shape.members.values().stream(), shape.items()).flatMap(GuessOptions::within));
+                Stream.concat(shape.members().values().stream(), shape.items()).flatMap(GuessOptions::within));
     }
 
     /** Returns whether {@code --secret} names a place. */
@@ -141,7 +143,7 @@ public final class GuessOptions {
 
     /** Returns the field that is the merge key of a list: the chosen one, or else the guess. */
     Optional<String> mergeKey(DataShape list, DataPlace place, Optional<String> guess) {
-        DataShape element = list.elements;
+        DataShape element = list.elements();
         if (element == null || !list.isOnly(ValueTrait.LIST) || !element.isOnly(ValueTrait.OBJECT)) {
             return guess;
         }
@@ -149,11 +151,14 @@ public final class GuessOptions {
         if (key == null) {
             return guess;
         }
-        if (key.size() > 1 || (list.uniqueMembers != null && !list.uniqueMembers.containsAll(key))) {
+        if (key.size() > 1
+                || (list.uniqueMembers() != null && !list.uniqueMembers().containsAll(key))) {
             throw new UsageFault(
                     KEY + " " + place.path() + ": name one member that each element has, with a value of its own");
         }
-        return key.stream().findFirst().map(InferredNames.fields(element.members.keySet())::get);
+        return key.stream()
+                .findFirst()
+                .map(InferredNames.fields(element.members().keySet())::get);
     }
 
     private Optional<List<String>> chosenKey(String place, DataShape element) {
@@ -172,7 +177,7 @@ public final class GuessOptions {
     }
 
     private static String keyMember(String written, DataShape element, String place) {
-        List<String> names = List.copyOf(element.members.keySet());
+        List<String> names = List.copyOf(element.members().keySet());
         String name = names.contains(written)
                 ? written
                 : names.stream()

@@ -11,6 +11,7 @@ import io.revtree.cli.proto.InferenceStamp;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.folder.Manifest;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.Arguments;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package io.revtree.cli.infer;
 
 import io.revtree.cli.draft.InferredType;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.ValueTrait;
 import java.util.Map;
 import java.util.stream.Stream;
 

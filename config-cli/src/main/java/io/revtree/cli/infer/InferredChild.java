@@ -1,6 +1,7 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.DataPlace;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -25,8 +26,8 @@ record InferredChild(Path source, String name, DataShape shape, boolean isContai
     /** Returns this child with no members but its key. */
     InferredChild stub() {
         DataShape keys = new DataShape();
-        keys.traits.addAll(shape.traits);
-        key.forEach(member -> keys.members.put(member, shape.member(member)));
+        keys.traits().addAll(shape.traits());
+        key.forEach(member -> keys.members().put(member, shape.member(member)));
         return new InferredChild(source, name, keys, isContainer, key);
     }
 }

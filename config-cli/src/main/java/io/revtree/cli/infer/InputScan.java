@@ -6,8 +6,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.cli.draft.ChildPaths;
-import io.revtree.cli.draft.DataPlace;
-import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.layers.LayerReferences;
 import io.revtree.cli.terminal.CommandFault;
@@ -18,6 +16,10 @@ import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.folder.Manifest;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.CsvTable.Row;
@@ -166,36 +168,36 @@ final class InputScan {
             return withKey(directory, name, nodes(shape, DataPlace.ofNodes(name, true)), hasOtherName.get());
         }
         if (!hasOtherName.get()) {
-            shape.member(key).traits.add(ValueTrait.FILE_NAME);
+            shape.member(key).traits().add(ValueTrait.FILE_NAME);
         }
         return new InferredChild(directory, name, shape, true, declared.keyFields());
     }
 
     /** Returns a new container, whose key is {@code name} if all files or none repeat their name there. */
     private static InferredChild withKey(Path directory, String name, DataShape shape, boolean hasOtherName) {
-        Map<String, DataShape> members = new LinkedHashMap<>(shape.members);
+        Map<String, DataShape> members = new LinkedHashMap<>(shape.members());
         DataShape named = members.get(KEY);
         Set<String> folded =
                 members.keySet().stream().map(InferredNames::folded).collect(Collectors.toSet());
         boolean isNameKey = named == null
                 ? !folded.contains(KEY) && !members.containsKey(CONTENT)
-                : named.isOnly(ValueTrait.TEXT) && named.count == shape.count && !hasOtherName;
+                : named.isOnly(ValueTrait.TEXT) && named.count() == shape.count() && !hasOtherName;
         String key = isNameKey ? KEY : InferredNames.fileName(folded);
         // The key is the first field.
-        shape.members.clear();
-        shape.member(key).traits.add(ValueTrait.TEXT);
-        shape.members.putAll(members);
-        shape.member(key).traits.add(ValueTrait.FILE_NAME);
+        shape.members().clear();
+        shape.member(key).traits().add(ValueTrait.TEXT);
+        shape.members().putAll(members);
+        shape.member(key).traits().add(ValueTrait.FILE_NAME);
         return new InferredChild(directory, name, shape, true, List.of(key));
     }
 
     /** Adds a document to a shape as an import would read it. */
     private void add(JsonObject members, JsonSource text, @Nullable PathDeclaration declared, DataShape shape) {
         FieldDescriptor content = declared == null ? null : FileForm.content(declared.type());
-        boolean wasMap = shape.entries != null;
+        boolean wasMap = shape.entries() != null;
         (content != null && MapFile.isMap(members, content) ? shape.member(content.getName()) : shape)
                 .add(members, text);
-        if (declared != null && !wasMap && shape.entries != null) {
+        if (declared != null && !wasMap && shape.entries() != null) {
             throw new InputException(
                     "the names at its top cannot be fields of "
                             + declared.type().getFullName() + ": there are more than " + DataShape.NAMES_MAX
@@ -251,7 +253,7 @@ final class InputScan {
         if (declared != null) {
             return new InferredChild(file, name, shape, declared.isContainer(), declared.keyFields());
         }
-        if (value.isJsonArray() && shape.entries != null) {
+        if (value.isJsonArray() && shape.entries() != null) {
             throw new InputException(
                     "the names in its elements cannot be fields; put the list below a name such as items");
         }

@@ -6,8 +6,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
 import io.revtree.Schema;
 import io.revtree.cli.draft.ChildPaths;
-import io.revtree.cli.draft.DataPlace;
-import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.layers.InheritOptions;
@@ -18,6 +16,10 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.bridge.TypeFamilies;
 import io.revtree.service.request.SchemaWrite;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueTrait;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -203,12 +205,12 @@ final class LayeredInference {
             return child;
         }
         DataShape former = nodes.member(child.key().get(0));
-        former.traits.remove(ValueTrait.FILE_NAME);
-        if (former.count == 0) {
-            nodes.members.remove(child.key().get(0));
+        former.traits().remove(ValueTrait.FILE_NAME);
+        if (former.count() == 0) {
+            nodes.members().remove(child.key().get(0));
         }
         String key = InferredNames.fileName(valueNames);
-        Collections.addAll(nodes.member(key).traits, ValueTrait.TEXT, ValueTrait.FILE_NAME);
+        Collections.addAll(nodes.member(key).traits(), ValueTrait.TEXT, ValueTrait.FILE_NAME);
         return child.withKey(List.of(key));
     }
 
@@ -237,17 +239,17 @@ final class LayeredInference {
     }
 
     private static Stream<NodeMember> members(PathDeclaration node, DataShape shape, DataPlace place) {
-        return shape.members.entrySet().stream().flatMap(entry -> {
+        return shape.members().entrySet().stream().flatMap(entry -> {
             String name = entry.getKey();
             DataShape values = entry.getValue();
             NodeMember member = new NodeMember(node.type(), name, shape.has(ValueTrait.COLUMNS), place.member(name));
             FieldDescriptor field = member.field();
             PathDeclaration child = field == null ? null : node.child(field.getName());
             if (child == null) {
-                return values.has(ValueTrait.FILE_NAME) && values.count == 0 ? Stream.empty() : Stream.of(member);
+                return values.has(ValueTrait.FILE_NAME) && values.count() == 0 ? Stream.empty() : Stream.of(member);
             }
             return child.isContainer()
-                    ? members(child, values.itemsOf(Cardinality.LIST), member.place.item())
+                    ? members(child, Cardinality.LIST.itemsOf(values), member.place.item())
                     : members(child, values, member.place);
         });
     }

@@ -1,6 +1,6 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.InferredNames;
+import io.revtree.service.shape.InferredNames;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable.Row;
 import java.util.ArrayList;

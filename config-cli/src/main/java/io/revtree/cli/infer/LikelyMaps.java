@@ -1,6 +1,8 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.DataPlace;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.ValueTrait;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +33,7 @@ final class LikelyMaps {
     private LikelyMaps() {}
 
     static boolean isMap(DataShape shape, DataPlace place) {
-        Collection<DataShape> values = shape.members.values();
+        Collection<DataShape> values = shape.members().values();
         if (values.isEmpty() || place.names().size() == 1) {
             return false;
         }
@@ -58,7 +60,7 @@ final class LikelyMaps {
 
     /** Returns whether most names are data, or some are and all begin alike, as faro-core and faro-ap1 do. */
     private static boolean hasDataNames(DataShape shape) {
-        Set<String> names = shape.members.keySet();
+        Set<String> names = shape.members().keySet();
         long data = names.stream()
                 .map(name -> TERM.matcher(name).replaceAll(""))
                 .filter(DATA_NAME.asPredicate())
@@ -74,10 +76,11 @@ final class LikelyMaps {
 
     /** Returns whether there are many names, and few objects have the same. */
     private static boolean hasRareNames(DataShape shape) {
-        int names = shape.members.size();
-        long occurrences =
-                shape.members.values().stream().mapToLong(value -> value.count).sum();
-        return names >= RARE_NAMES_MIN && 3 * occurrences <= shape.count * names && occurrences < 2L * names;
+        int names = shape.members().size();
+        long occurrences = shape.members().values().stream()
+                .mapToLong(value -> value.count())
+                .sum();
+        return names >= RARE_NAMES_MIN && 3 * occurrences <= shape.count() * names && occurrences < 2L * names;
     }
 
     /** Returns whether a place is named after its things, in the plural, and is not a wrapper such as YANG models have. */
@@ -85,15 +88,16 @@ final class LikelyMaps {
         String singular = place.item().name();
         return !singular.equals(place.name())
                 && !SETTINGS.matcher(place.name()).find()
-                && !List.of("config", "state", singular).containsAll(shape.members.keySet());
+                && !List.of("config", "state", singular)
+                        .containsAll(shape.members().keySet());
     }
 
     /** Returns whether one name occurs in most objects that have any. Optional members do not count, however many there are. */
     private static boolean areAlike(Collection<DataShape> objects) {
         long filled =
-                objects.stream().filter(object -> !object.members.isEmpty()).count();
+                objects.stream().filter(object -> !object.members().isEmpty()).count();
         Map<String, Long> uses = objects.stream()
-                .flatMap(object -> object.members.keySet().stream())
+                .flatMap(object -> object.members().keySet().stream())
                 .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
         return filled == 0 || 2 * Collections.max(uses.values()) > filled;
     }

@@ -6,9 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.Schema;
 import io.revtree.cli.draft.ChildPaths;
-import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredMessage.InferredField;
-import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.SchemaDraft;
@@ -18,6 +16,11 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.options.Options;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.LikelySecrets;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.value.Arguments;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -145,11 +148,11 @@ final class SchemaGrowth {
             renameKey(key, nodes, path);
             renamesKeysFor(key.getContainingType(), key.getName(), nodes);
             // A migration pairs fields by name, so only the next extension can add this one.
-            nodes.members.remove(key.getName());
-        } else if (isUnstated && own.count == 0) {
+            nodes.members().remove(key.getName());
+        } else if (isUnstated && own.count() == 0) {
             draft.set(key, Options.fileName, true);
             notes.accept(InferenceNote.ADDED_KEY, path);
-        } else if (isPlain(key.getFile()) && own.count != (FileForm.isName(key) ? 0 : nodes.count)) {
+        } else if (isPlain(key.getFile()) && own.count() != (FileForm.isName(key) ? 0 : nodes.count())) {
             notes.accept(InferenceNote.OTHER_FORM, path + (FileForm.isName(key) ? " is left out" : " is added"));
         }
     }
@@ -157,7 +160,7 @@ final class SchemaGrowth {
     private void renameKey(FieldDescriptor key, DataShape nodes, String place) {
         if (renamedKeys.add(key)) {
             Set<String> taken = new HashSet<>(StoredFields.takenNames(key.getContainingType()));
-            nodes.members.keySet().forEach(name -> taken.add(InferredNames.folded(name)));
+            nodes.members().keySet().forEach(name -> taken.add(InferredNames.folded(name)));
             draft.renameKey(key, InferredNames.fileName(taken));
             notes.accept(InferenceNote.RENAMED_KEY, place + " to " + InferredNames.fileName(taken));
         }
@@ -180,7 +183,7 @@ final class SchemaGrowth {
     private void compare(
             Descriptor type, @Nullable PathDeclaration node, DataShape shape, DataPlace owner, boolean isSealed) {
         boolean areColumns = shape.has(ValueTrait.COLUMNS);
-        shape.members.forEach((name, member) -> {
+        shape.members().forEach((name, member) -> {
             DataPlace place = owner.member(name);
             guesses.overruleSecret(member, place);
             FieldDescriptor field = StoredFields.named(type, name, areColumns);
@@ -189,9 +192,9 @@ final class SchemaGrowth {
                     return;
                 }
                 NewMembers added = newMembers(shared.firstOwner(type, name, areColumns));
-                added.shape.traits.addAll(shape.traits);
+                added.shape.traits().addAll(shape.traits());
                 added.shape
-                        .members
+                        .members()
                         .computeIfAbsent(name, unused -> new DataShape())
                         .merge(member);
                 DataPlace first = added.places.putIfAbsent(name, place);
@@ -221,7 +224,7 @@ final class SchemaGrowth {
                 compare(
                         inner,
                         child,
-                        member.itemsOf(InferredType.of(field).cardinality()),
+                        InferredType.of(field).cardinality().itemsOf(member),
                         field.isRepeated() ? place.item() : place,
                         isSecret);
             }
@@ -251,11 +254,11 @@ final class SchemaGrowth {
                 use.secretPlaces.add(place);
             }
         }
-        if (shape.losesValuesIn(wider)) {
+        if (wider.losesValuesOf(shape)) {
             notes.accept(InferenceNote.DROPPED, place.path());
         }
         InferenceNote.ofValues(
-                        shape.itemsOf(wider.cardinality()),
+                        wider.cardinality().itemsOf(shape),
                         wider,
                         FileForm.isUnquoted(field) || becomesUnquoted(field, wider, shape))
                 .filter(note -> widening != WiderTypes.CELLS)
@@ -303,7 +306,7 @@ final class SchemaGrowth {
 
     private List<InferredField> newFields(Descriptor type, SchemaInference inference) {
         NewMembers added = newMembers(type);
-        Set<String> taken = shared.takenNames(type, added.shape.members.keySet());
+        Set<String> taken = shared.takenNames(type, added.shape.members().keySet());
         List<InferredField> fields = new ArrayList<>(inference.fields(
                 added.shape, name -> Objects.requireNonNull(added.places.get(name)), List.of(), taken));
         for (InferredChild child : added.children) {
@@ -383,7 +386,7 @@ final class SchemaGrowth {
     private static boolean becomesUnquoted(FieldDescriptor field, InferredType wider, DataShape shape) {
         return wider.item().equals("string")
                 && !InferredType.of(field).item().equals("string")
-                && shape.itemsOf(wider.cardinality()).canBeUnquoted();
+                && wider.cardinality().itemsOf(shape).canBeUnquoted();
     }
 
     private boolean hasRules(FieldDescriptor field) {

@@ -1,15 +1,17 @@
 package io.revtree.cli.infer;
 
 import com.google.protobuf.DescriptorProtos.FieldOptions;
-import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredMessage;
 import io.revtree.cli.draft.InferredMessage.InferredField;
-import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.options.ChildNode;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueTrait;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,14 +73,14 @@ final class SchemaInference {
         InferredChild child = guesses.keyed(guessed);
         DataShape shape = child.shape();
         String key = child.key().stream()
-                .map(InferredNames.fields(shape.members.keySet(), Set.of(), shape.has(ValueTrait.COLUMNS))::get)
+                .map(InferredNames.fields(shape.members().keySet(), Set.of(), shape.has(ValueTrait.COLUMNS))::get)
                 .collect(Collectors.joining(","));
         if (child.isContainer() && key.isEmpty()) {
             notes.accept(InferenceNote.NO_KEY, "/" + child.name());
         } else if (child.isContainer() && !Files.isDirectory(child.source())) {
             notes.accept(InferenceNote.KEY, "/" + child.name() + "=" + key);
         }
-        child.key().forEach(name -> shape.member(name).traits.remove(ValueTrait.SECRET));
+        child.key().forEach(name -> shape.member(name).traits().remove(ValueTrait.SECRET));
         InferredType type = message(shape, child.place(), child.key());
         return new InferredField(
                 child.isContainer() ? type.as(Cardinality.LIST) : type,
@@ -99,18 +101,19 @@ final class SchemaInference {
      */
     List<InferredField> fields(
             DataShape shape, Function<String, DataPlace> places, List<String> key, Set<String> taken) {
-        Map<String, String> names = InferredNames.fields(shape.members.keySet(), taken, shape.has(ValueTrait.COLUMNS));
+        Map<String, String> names =
+                InferredNames.fields(shape.members().keySet(), taken, shape.has(ValueTrait.COLUMNS));
         Set<String> renamed = names.keySet().stream()
                 .filter(name -> !name.equals(names.get(name)))
                 .map(InferredNames::folded)
                 .collect(Collectors.toSet());
         List<InferredField> fields = new ArrayList<>();
-        shape.members.forEach((name, member) -> {
+        shape.members().forEach((name, member) -> {
             DataPlace place = places.apply(name);
             guesses.overruleSecret(member, place);
             boolean isUnsealable = (!isPlain || shape.has(ValueTrait.COLUMNS)) && member.has(ValueTrait.SECRET);
             if (isUnsealable && member.isOnly(ValueTrait.NUMBER)) {
-                member.traits.add(ValueTrait.AMBIGUOUS); // makes it a text
+                member.traits().add(ValueTrait.AMBIGUOUS); // makes it a text
             }
             InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
                     ? InferredType.of("string").as(Cardinality.ALWAYS)
@@ -147,8 +150,8 @@ final class SchemaInference {
         }
         if (shape.has(ValueTrait.FILE_NAME)) {
             // False is stated too, since an extension marks the keys of release 0.4, which state neither.
-            options.setExtension(Options.fileName, shape.count == 0);
-            if (shape.count == 0) {
+            options.setExtension(Options.fileName, shape.count() == 0);
+            if (shape.count() == 0) {
                 notes.accept(InferenceNote.ADDED_KEY, place.path());
             }
         }
@@ -159,7 +162,7 @@ final class SchemaInference {
     }
 
     private static boolean isUnquoted(InferredType type, DataShape shape) {
-        DataShape values = shape.itemsOf(type.cardinality());
+        DataShape values = type.cardinality().itemsOf(shape);
         return type.item().equals("string") && values.hasBareLiterals() && values.canBeUnquoted();
     }
 
@@ -177,7 +180,7 @@ final class SchemaInference {
     /** Returns the field that identifies the elements of a list: a unique one that is named like a key. */
     private static Optional<String> mergeKey(DataShape list, InferredType type) {
         InferredMessage element = type.message();
-        Set<String> unique = list.uniqueMembers;
+        Set<String> unique = list.uniqueMembers();
         if (element == null || unique == null) {
             return Optional.empty();
         }
@@ -208,12 +211,12 @@ final class SchemaInference {
         }
         InferredType type = (cardinality == Cardinality.OPTIONAL
                         ? single(shape, place)
-                        : item(shape.itemsOf(cardinality), place.item()))
+                        : item(cardinality.itemsOf(shape), place.item()))
                 .as(cardinality);
         if (type.isMap()) {
             notes.accept(InferenceNote.MAP, place.path());
         }
-        if (shape.losesValuesIn(type)) {
+        if (type.losesValuesOf(shape)) {
             notes.accept(InferenceNote.DROPPED, place.path());
         }
         return type;
@@ -238,7 +241,9 @@ final class SchemaInference {
     /** Returns a type that is neither repeated nor a map. */
     private InferredType single(DataShape shape, DataPlace place) {
         if (shape.isOnly(ValueTrait.OBJECT)) {
-            return shape.members.isEmpty() ? free(InferredType.STRUCT, shape, place) : message(shape, place, List.of());
+            return shape.members().isEmpty()
+                    ? free(InferredType.STRUCT, shape, place)
+                    : message(shape, place, List.of());
         }
         String scalar = shape.isScalar() ? scalar(shape, place) : null;
         return scalar == null
@@ -290,7 +295,7 @@ final class SchemaInference {
     }
 
     private InferredType free(String type, DataShape shape, DataPlace place) {
-        boolean isUnknown = shape.members.isEmpty()
+        boolean isUnknown = shape.members().isEmpty()
                 && shape.items().findAny().isEmpty()
                 && Set.of(ValueTrait.OBJECT, ValueTrait.LIST).containsAll(shape.kinds());
         notes.accept(isUnknown ? InferenceNote.UNKNOWN : InferenceNote.MIXED, place.path());

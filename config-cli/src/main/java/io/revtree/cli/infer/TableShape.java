@@ -1,7 +1,10 @@
 package io.revtree.cli.infer;
 
 import com.google.gson.JsonPrimitive;
-import io.revtree.cli.draft.DataPlace;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.LikelySecrets;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.text.InputException;
@@ -96,28 +99,28 @@ final class TableShape {
     private void addColumn(int position, List<String> names) {
         DataShape column = shape;
         for (String name : names) {
-            column.traits.addAll(Set.of(ValueTrait.OBJECT, ValueTrait.TEXT_NAMES, ValueTrait.COLUMNS));
+            column.traits().addAll(Set.of(ValueTrait.OBJECT, ValueTrait.TEXT_NAMES, ValueTrait.COLUMNS));
             column = column.member(name);
         }
         List<String> cells = cells(position);
-        column.count = cells.size();
+        column.setCount(cells.size());
         boolean isNumber = cells.stream().allMatch(INTEGER.asMatchPredicate())
                 || cells.stream().allMatch(DECIMAL.asMatchPredicate());
         if (cells.isEmpty()) {
-            column.traits.add(ValueTrait.TEXT);
+            column.traits().add(ValueTrait.TEXT);
         } else if (cells.stream().allMatch(cell -> cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false"))) {
-            column.traits.add(ValueTrait.BOOL);
+            column.traits().add(ValueTrait.BOOL);
             if (!Set.of("true", "false").containsAll(cells)) {
-                column.traits.add(ValueTrait.BOOL_WORD);
+                column.traits().add(ValueTrait.BOOL_WORD);
             }
         } else {
             for (String cell : cells) {
                 ValueTrait.collect(
-                        isNumber ? new JsonPrimitive(new BigDecimal(cell)) : new JsonPrimitive(cell), column.traits);
+                        isNumber ? new JsonPrimitive(new BigDecimal(cell)) : new JsonPrimitive(cell), column.traits());
             }
         }
-        column.traits.add(ValueTrait.CERTAIN_TEXT); // quotes mean nothing in a table
-        column.traits.add(ValueTrait.INTEGER); // a spreadsheet does not tell 60 from 60.0
+        column.traits().add(ValueTrait.CERTAIN_TEXT); // quotes mean nothing in a table
+        column.traits().add(ValueTrait.INTEGER); // a spreadsheet does not tell 60 from 60.0
         if (names.size() == 1 && cells.size() == table.rows().size()) {
             filled.put(names.get(0), position);
         }
@@ -127,9 +130,9 @@ final class TableShape {
     InferredChild child(Path file, String field) {
         LikelySecrets.mark(shape, DataPlace.ofNodes(field, true));
         // A table of settings has the names of its secrets in its first column.
-        shape.members.forEach((name, column) -> {
+        shape.members().forEach((name, column) -> {
             if (name.equalsIgnoreCase("value") && cells(0).stream().anyMatch(LikelySecrets::isSecretName)) {
-                column.traits.add(ValueTrait.SECRET);
+                column.traits().add(ValueTrait.SECRET);
             }
         });
         filled.keySet()

@@ -5,12 +5,16 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
 import io.revtree.Schema;
-import io.revtree.cli.draft.DataPlace;
-import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.LikelySecrets;
+import io.revtree.service.shape.SecretTexts;
+import io.revtree.service.shape.ValueTrait;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -18,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,12 +99,10 @@ public final class UnmarkedSecrets {
         if (value instanceof Message message) {
             addMessage(message, shape);
         } else if (value instanceof List<?> list) {
-            shape.traits.add(ValueTrait.LIST);
-            DataShape elements = Objects.requireNonNullElseGet(shape.elements, DataShape::new);
-            shape.elements = elements;
-            list.forEach(element -> add(element, elements));
+            shape.traits().add(ValueTrait.LIST);
+            list.forEach(element -> add(element, shape.listElements()));
         } else if (value instanceof String text && !text.isEmpty() && isNew(text, shape)) {
-            SecretTexts.collect(text, shape.traits);
+            SecretTexts.collect(text, shape.traits());
         }
     }
 
@@ -151,7 +152,7 @@ public final class UnmarkedSecrets {
     }
 
     private void addMembers(Map<String, Object> members, DataShape shape) {
-        shape.traits.add(ValueTrait.OBJECT);
+        shape.traits().add(ValueTrait.OBJECT);
         members.forEach((name, value) -> add(value, shape.member(name)));
         LikelySecrets.markByContent(shape, name -> textOf(members.get(name)));
     }
@@ -168,7 +169,7 @@ public final class UnmarkedSecrets {
         if (shape.has(ValueTrait.SECRET) && shape.has(ValueTrait.TEXT)) {
             places.add(place.path());
         }
-        shape.members.forEach((name, member) -> collect(member, place.member(name), places));
+        shape.members().forEach((name, member) -> collect(member, place.member(name), places));
         shape.items().forEach(item -> collect(item, place.item(), places));
     }
 }

@@ -6,6 +6,8 @@ import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.internal.proto.json.FileForm;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.CsvTable;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -32,7 +34,7 @@ enum WiderTypes {
 
     /** Makes the columns count as empty that fit their stored fields in a spreadsheet's spelling, such as {@code yes} or {@code 1,5}. */
     static void ignoreReadableColumns(CsvTable table, Descriptor type, DataShape rows) {
-        rows.members.forEach((heading, column) -> {
+        rows.members().forEach((heading, column) -> {
             FieldDescriptor field = StoredFields.named(type, heading, true);
             int position = table.header().cells().indexOf(heading);
             String readable = field == null || position < 0 ? null : READABLE_CELLS.get(field.getJavaType());
@@ -40,7 +42,7 @@ enum WiderTypes {
                     && table.rows().stream()
                             .map(row -> row.cell(position))
                             .allMatch(Pattern.compile("|null|(?i)" + readable).asMatchPredicate())) {
-                column.count = 0;
+                column.setCount(0);
             }
         });
     }
@@ -49,7 +51,7 @@ enum WiderTypes {
     InferredType of(FieldDescriptor field, DataShape shape) {
         InferredType type = InferredType.of(field);
         if (this == CELLS
-                && (shape.count == 0
+                && (shape.count() == 0
                         || field.isRepeated()
                         || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)) {
             return type;
@@ -66,7 +68,8 @@ enum WiderTypes {
         }
         boolean needsTextKeys =
                 type.isMap() && shape.has(this == EXACT ? ValueTrait.TEXT_NAMES : ValueTrait.NON_LITERAL_NAMES);
-        return InferredType.of(single(StoredFields.item(field), shape.itemsOf(type.cardinality()), true))
+        return InferredType.of(
+                        single(StoredFields.item(field), type.cardinality().itemsOf(shape), true))
                 .as(needsTextKeys ? Cardinality.TEXT_MAP : type.cardinality());
     }
 
@@ -89,7 +92,7 @@ enum WiderTypes {
         if (type.equals(InferredType.STRUCT) || StoredFields.message(field) != null) {
             return !shape.hasAtMost(ValueTrait.OBJECT)
                     ? InferredType.VALUE
-                    : shape.entries == null ? type : InferredType.STRUCT;
+                    : shape.entries() == null ? type : InferredType.STRUCT;
         }
         return switch (field.getJavaType()) {
             case MESSAGE, ENUM, BYTE_STRING -> type; // the owner's choice, whose values the import judges

@@ -3,7 +3,10 @@ package io.revtree.cli.infer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.cli.draft.DataPlace;
+import io.revtree.service.shape.DataPlace;
+import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.LikelySecrets;
+import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.yaml.YamlText;
 import java.nio.charset.StandardCharsets;

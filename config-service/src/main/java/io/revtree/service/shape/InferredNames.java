@@ -1,4 +1,4 @@
-package io.revtree.cli.draft;
+package io.revtree.service.shape;
 
 import java.text.Normalizer;
 import java.util.HashMap;

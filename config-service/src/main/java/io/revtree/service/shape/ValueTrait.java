@@ -1,4 +1,4 @@
-package io.revtree.cli.infer;
+package io.revtree.service.shape;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A property of a value that matters for the type of its field. A value can have several. */
-enum ValueTrait {
+public enum ValueTrait {
     OBJECT,
     LIST,
     TEXT,
@@ -80,12 +80,12 @@ enum ValueTrait {
     private static final Pattern NUMBER_OR_BOOL =
             Pattern.compile("true|false|NaN|-?(Infinity|(0|[1-9]\\d*+)(\\.\\d++)?)");
 
-    static boolean isNonLiteral(String text) {
+    public static boolean isNonLiteral(String text) {
         return !NUMBER_OR_BOOL.matcher(text).matches();
     }
 
     /** Adds the traits of a scalar or of null to a set. */
-    static void collect(JsonElement written, Set<ValueTrait> traits) {
+    public static void collect(JsonElement written, Set<ValueTrait> traits) {
         JsonElement value;
         try {
             value = written instanceof JsonPrimitive primitive

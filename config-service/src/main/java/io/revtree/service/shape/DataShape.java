@@ -1,12 +1,9 @@
-package io.revtree.cli.infer;
+package io.revtree.service.shape;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.revtree.cli.draft.InferredNames;
-import io.revtree.cli.draft.InferredType;
-import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.text.InputException;
@@ -15,7 +12,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,9 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The summary of all values at one place of the documents. It keeps names and traits, but no values. Not thread-safe. */
-final class DataShape {
+public final class DataShape {
     /** The most fields of a message. An object with more names is a map, and its names are not kept. */
-    static final int NAMES_MAX = 2_000;
+    public static final int NAMES_MAX = 2_000;
 
     /** Protobuf reads 100 messages within one another, and a level of free JSON takes three. */
     private static final int DEPTH_MAX = 32;
@@ -34,28 +30,49 @@ final class DataShape {
     private static final Pattern SINGLE_COLON = Pattern.compile("(?<!:):(?!:)");
     private static final Set<ValueTrait> KINDS = EnumSet.range(ValueTrait.OBJECT, ValueTrait.AMBIGUOUS);
 
-    final Set<ValueTrait> traits = EnumSet.noneOf(ValueTrait.class);
+    private final Set<ValueTrait> traits = EnumSet.noneOf(ValueTrait.class);
+    private final Map<String, DataShape> members = new LinkedHashMap<>();
+    private @Nullable DataShape elements;
+    private @Nullable DataShape entries;
+    private @Nullable Set<String> uniqueMembers;
+    private long count;
 
-    /** The members of the objects, in the order of their first occurrence; none for a map. */
-    final Map<String, DataShape> members = new LinkedHashMap<>();
+    /** Returns the traits of the values, which the caller may change. */
+    public Set<ValueTrait> traits() {
+        return traits;
+    }
 
-    /** The elements of the lists; null if no list has one. */
-    @Nullable
-    DataShape elements;
+    /** Returns the members of the objects, in the order of their first occurrence; none for a map. The caller may change them. */
+    public Map<String, DataShape> members() {
+        return members;
+    }
 
-    /** The values of the objects, if these are maps. */
-    @Nullable
-    DataShape entries;
+    /** Returns the elements of the lists; null if no list has one. */
+    public @Nullable DataShape elements() {
+        return elements;
+    }
 
-    /** The members that tell the elements of each list apart; null if no list has an element. */
-    @Nullable
-    Set<String> uniqueMembers;
+    /** Returns the values of the objects, if these are maps. */
+    public @Nullable DataShape entries() {
+        return entries;
+    }
 
-    /** The number of values. */
-    long count;
+    /** Returns the members that tell the elements of each list apart; null if no list has an element. */
+    public @Nullable Set<String> uniqueMembers() {
+        return uniqueMembers;
+    }
+
+    /** Returns the number of values. */
+    public long count() {
+        return count;
+    }
+
+    public void setCount(long number) {
+        count = number;
+    }
 
     /** Adds a whole document. */
-    void add(JsonElement value, JsonSource source) {
+    public void add(JsonElement value, JsonSource source) {
         add(value, new Document(source, LikelySecrets.aliasedIn(value)), 0);
     }
 
@@ -72,7 +89,7 @@ final class DataShape {
             addObject(object, source, depth);
         } else if (value instanceof JsonArray list) {
             traits.add(ValueTrait.LIST);
-            list.forEach(element -> elements().add(element, source, depth + 1));
+            list.forEach(element -> listElements().add(element, source, depth + 1));
             if (list.isEmpty()) {
                 traits.add(ValueTrait.EMPTY);
             } else {
@@ -138,7 +155,8 @@ final class DataShape {
         return uniqueMembers;
     }
 
-    private DataShape elements() {
+    /** Returns the shape that takes the elements of lists. */
+    public DataShape listElements() {
         if (elements == null) {
             elements = new DataShape();
         }
@@ -146,7 +164,7 @@ final class DataShape {
     }
 
     /** Returns the shape that takes the values of a name. */
-    DataShape member(String name) {
+    public DataShape member(String name) {
         if (entries == null && (members.size() < NAMES_MAX || members.containsKey(name))) {
             return members.computeIfAbsent(name, unused -> new DataShape());
         }
@@ -158,7 +176,7 @@ final class DataShape {
     }
 
     /** Merges all members into one shape, and returns it. */
-    DataShape becomeMap() {
+    public DataShape becomeMap() {
         if (entries == null) {
             entries = new DataShape();
             members.forEach((name, shape) -> member(name).merge(shape));
@@ -168,7 +186,7 @@ final class DataShape {
     }
 
     /** Adds the values of another shape. */
-    void merge(DataShape other) {
+    public void merge(DataShape other) {
         count += other.count;
         traits.addAll(other.traits);
         other.members.forEach((name, shape) -> member(name).merge(shape));
@@ -176,31 +194,15 @@ final class DataShape {
             becomeMap().merge(other.entries);
         }
         if (other.elements != null) {
-            elements().merge(other.elements);
+            listElements().merge(other.elements);
         }
         if (other.uniqueMembers != null) {
             keepUnique(other.uniqueMembers);
         }
     }
 
-    /** Returns the shape of the single values that a field would hold. */
-    DataShape itemsOf(Cardinality field) {
-        return switch (field) {
-            case ALWAYS, OPTIONAL -> this;
-            case LIST -> Objects.requireNonNullElseGet(elements, DataShape::new);
-            case TEXT_MAP, INTEGER_MAP -> becomeMap();
-        };
-    }
-
-    /** Returns whether a field of a type would take a null or an empty collection for absence. */
-    boolean losesValuesIn(InferredType type) {
-        return type.cardinality() == Cardinality.OPTIONAL
-                ? has(ValueTrait.NULL) && !type.item().equals(InferredType.VALUE)
-                : has(ValueTrait.NULL) || has(ValueTrait.EMPTY);
-    }
-
     /** Returns the shape of nodes whose only field holds these objects as a map. */
-    DataShape asContent(String field) {
+    public DataShape asContent(String field) {
         DataShape node = new DataShape();
         node.count = count;
         node.members.put(field, this);
@@ -210,57 +212,57 @@ final class DataShape {
         return node;
     }
 
-    boolean has(ValueTrait trait) {
+    public boolean has(ValueTrait trait) {
         return traits.contains(trait);
     }
 
     /** Returns whether a value here or further inside has a trait. */
-    boolean hasWithin(ValueTrait trait) {
+    public boolean hasWithin(ValueTrait trait) {
         return has(trait)
                 || Stream.concat(members.values().stream(), items()).anyMatch(inner -> inner.hasWithin(trait));
     }
 
     /** Returns the shapes of list elements and map values. */
-    Stream<DataShape> items() {
+    public Stream<DataShape> items() {
         return Stream.concat(Stream.ofNullable(elements), Stream.ofNullable(entries));
     }
 
     /** Returns the traits that need different types. */
-    Set<ValueTrait> kinds() {
+    public Set<ValueTrait> kinds() {
         return traits.stream().filter(KINDS::contains).collect(Collectors.toSet());
     }
 
     /** Returns whether there are values besides null, and all are of one kind. */
-    boolean isOnly(ValueTrait kind) {
+    public boolean isOnly(ValueTrait kind) {
         return kinds().equals(Set.of(kind));
     }
 
-    boolean isScalar() {
+    public boolean isScalar() {
         return !has(ValueTrait.OBJECT) && !has(ValueTrait.LIST);
     }
 
     /** Returns whether all values besides null are of some kinds. */
-    boolean hasAtMost(ValueTrait... kinds) {
+    public boolean hasAtMost(ValueTrait... kinds) {
         return Set.of(kinds).containsAll(kinds());
     }
 
     /** Returns whether free JSON refuses a value here or further inside. */
-    boolean needsQuotes() {
+    public boolean needsQuotes() {
         return hasWithin(ValueTrait.AMBIGUOUS) || hasWithin(ValueTrait.BEYOND_DOUBLE);
     }
 
     /** Returns whether a value has no quotes, and would be another one with them. */
-    boolean hasBareLiterals() {
+    public boolean hasBareLiterals() {
         return has(ValueTrait.BARE_LITERAL) || !hasAtMost(ValueTrait.TEXT);
     }
 
     /** Returns whether a string field can write these values without quotes. Texts and passwords may look like numbers one day. */
-    boolean canBeUnquoted() {
+    public boolean canBeUnquoted() {
         return !has(ValueTrait.CERTAIN_TEXT) && !has(ValueTrait.SECRET);
     }
 
     /** Returns whether a yes or a no is more likely one text among others, as in a list of languages. */
-    boolean hasBoolWordsAsTexts() {
+    public boolean hasBoolWordsAsTexts() {
         return has(ValueTrait.TEXT)
                 && has(ValueTrait.BOOL_WORD)
                 && !has(ValueTrait.BOOL_LITERAL)
@@ -268,7 +270,7 @@ final class DataShape {
     }
 
     /** Returns whether a double, or free JSON, would write a number here or further inside otherwise. */
-    boolean losesSpellingInDouble() {
+    public boolean losesSpellingInDouble() {
         return hasWithin(ValueTrait.RESPELLED) || hasWithin(ValueTrait.POINT_ZERO);
     }
 }

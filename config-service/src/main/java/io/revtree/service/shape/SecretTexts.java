@@ -1,10 +1,10 @@
-package io.revtree.cli.infer;
+package io.revtree.service.shape;
 
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The judgement of a text by itself, whatever its name. Each import passes all its texts, so quick tests come before the patterns. */
-final class SecretTexts {
+public final class SecretTexts {
     /** A variable, an option or a parameter, as in {@code DB_PASSWORD=x} and {@code ?user=u&password=x}. */
     private static final Pattern ASSIGNMENT =
             Pattern.compile("(?<![\\w.${-])([\\w.-]{2,100}+)(?: = |=)[\"']?+(?=([^\\s&;\"']{1,200}+))");
@@ -38,7 +38,7 @@ final class SecretTexts {
     private SecretTexts() {}
 
     /** Adds the traits of a text to those of its place. */
-    static void collect(String text, Set<ValueTrait> traits) {
+    public static void collect(String text, Set<ValueTrait> traits) {
         traits.add(ValueTrait.TEXT);
         if (text.isEmpty()) {
             return;

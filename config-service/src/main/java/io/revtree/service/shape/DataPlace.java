@@ -1,4 +1,4 @@
-package io.revtree.cli.draft;
+package io.revtree.service.shape;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,8 @@
-package io.revtree.cli.infer;
+package io.revtree.service.shape;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.revtree.cli.draft.DataPlace;
-import io.revtree.cli.draft.InferredNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
-final class LikelySecrets {
+public final class LikelySecrets {
     private static final Pattern SECRET = Pattern.compile(
             "(passwor[dt]|passwd|passphrase|passcode|secret|token|cred(ential)?|(master|basic|redis)_?auth|bearer|psk|(?<!by|com|sur|multi|over)pass|pwd?"
                     + "|(^|_)pin|^(proxy_|http_)?authorization|^cookie"
@@ -75,7 +73,7 @@ final class LikelySecrets {
 
     private LikelySecrets() {}
 
-    static boolean isSecretName(String name) {
+    public static boolean isSecretName(String name) {
         if (STEMS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::contains)) {
             return false;
         }
@@ -89,26 +87,26 @@ final class LikelySecrets {
      * @param shape the shape to which the object was added
      * @param scalars returns a scalar member of the object as a text; null for other names
      */
-    static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
+    public static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
         for (String member : List.of("value", "data", "default")) {
             String value = scalars.apply(member);
             if (value != null
                     && Stream.of("name", "key")
                             .map(scalars)
                             .anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
-                shape.member(member).traits.add(ValueTrait.SECRET);
+                shape.member(member).traits().add(ValueTrait.SECRET);
             }
         }
-        DataShape data = shape.members.get("data");
+        DataShape data = shape.members().get("data");
         if (data != null && "Secret".equals(scalars.apply("kind"))) {
             markScalars(data.becomeMap());
         }
     }
 
     /** Gives the likely secrets in a shape the trait {@link ValueTrait#SECRET}. */
-    static void mark(DataShape shape, DataPlace place) {
-        shape.traits.add(ValueTrait.JUDGED);
-        shape.members.forEach((name, member) -> {
+    public static void mark(DataShape shape, DataPlace place) {
+        shape.traits().add(ValueTrait.JUDGED);
+        shape.members().forEach((name, member) -> {
             DataPlace inner = place.member(name);
             if ((isSecretName(name) || isSecretIn(shape, place, inner.name(), member))
                     && !namesSecrets(inner.name(), member)) {
@@ -121,7 +119,7 @@ final class LikelySecrets {
 
     /** Returns whether a member has the names of secrets, as in {@code tlsSecret: web-tls} and {@code secrets: [db-password]}. */
     private static boolean namesSecrets(String name, DataShape member) {
-        DataShape values = Objects.requireNonNullElse(member.elements, member);
+        DataShape values = Objects.requireNonNullElse(member.elements(), member);
         return !values.has(ValueTrait.OPAQUE)
                 && !hasNumbers(values)
                 && ((name.equals("secrets") && member.has(ValueTrait.LIST))
@@ -132,9 +130,9 @@ final class LikelySecrets {
         boolean isPublic =
                 shape.has(ValueTrait.PUBLIC) && !shape.has(ValueTrait.WORDS) && !shape.has(ValueTrait.OPAQUE);
         if (shape.kinds().isEmpty() || (shape.has(ValueTrait.TEXT) && !isPublic) || hasNumbers(shape)) {
-            shape.traits.add(ValueTrait.SECRET);
+            shape.traits().add(ValueTrait.SECRET);
         } else if (isPublic) {
-            shape.traits.add(ValueTrait.SPARED);
+            shape.traits().add(ValueTrait.SPARED);
         }
         shape.items().forEach(LikelySecrets::markScalars);
     }
@@ -155,7 +153,7 @@ final class LikelySecrets {
             case "key" ->
                 (member.has(ValueTrait.TEXT) || member.has(ValueTrait.AMBIGUOUS) || isSecretName(parent))
                         && !KEY_OWNER.matcher(parent).find()
-                        && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members::containsKey);
+                        && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members()::containsKey);
             case "private", "shared", "preshared" ->
                 InferredNames.lastWord(parent).matches("keys?|keypair");
             case "url", "api_url" -> InferredNames.noun(parent).matches("slack|webhook");
