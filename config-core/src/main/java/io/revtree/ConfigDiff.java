@@ -276,6 +276,16 @@ public final class ConfigDiff {
         TreeDiff.between(both.from(), both.to(), change -> action.accept(change.toConfigChange()));
     }
 
+    /** See {@link io.revtree.internal.bridge.Bridge#forEachRemoval}. */
+    void forEachRemoval(Consumer<String> action) {
+        ComparedTrees both = whole();
+        TreeDiff.between(both.from(), both.to(), change -> {
+            if (change.kind() == ChangeKind.REMOVE) {
+                action.accept(change.path().toString());
+            }
+        });
+    }
+
     /**
      * Returns how many changes there are, without reading the nodes into messages.
      *

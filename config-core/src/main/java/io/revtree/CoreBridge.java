@@ -13,6 +13,8 @@ import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.ChangeHash;
 import io.revtree.internal.check.gate.RulesBySchema;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
@@ -92,11 +94,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
-    public CommitOptions countingReach(ConfigRoot root, Consumer<ReachCounter> previewed) {
+    public CommitOptions observingPreviews(ConfigRoot root, Consumer<PreviewedCommit> previewed) {
         return CommitOptions.standard().onPreview(commit -> previewed.accept(new Previewed(root.parts(), commit)));
     }
 
-    private record Previewed(RootParts parts, Candidate commit) implements ReachCounter {
+    private record Previewed(RootParts parts, Candidate commit) implements PreviewedCommit {
 
         @Override
         public List<Reach> count(Region readable, Map<String, String> moves) {
@@ -104,21 +106,45 @@ final class CoreBridge implements Bridge {
         }
 
         @Override
-        public @Nullable ConfigDiff diff() {
+        public boolean inherits() {
+            return parts.repository().checks().rules().schemasOf(commit).inherits();
+        }
+
+        @Override
+        public ConfigDiff diff() {
             RulesBySchema rules = parts.repository().checks().rules();
-            if (!rules.schemasOf(commit).inherits()) {
-                return null;
-            }
-            Supplier<Tree> stored =
-                    () -> parts.branches().open(commit.branch()).head().tree();
             return parts.repository()
                     .secrets()
                     .withoutPlain(
                             commit.schemaAfter(),
                             commit.compared().get(),
                             commit.after(),
-                            (from, to) -> ConfigDiff.of(from, to, rules.schemasOf(commit), rules, stored));
+                            (from, to) -> ConfigDiff.of(from, to, rules.schemasOf(commit), rules, () -> head().tree()));
         }
+
+        @Override
+        public ConfigSnapshot after() {
+            Repository repository = parts.repository();
+            BranchHead head = head();
+            Tree tree = commit.after().in(repository.storedContext(commit.schemaAfter()), head.tree());
+            return new ConfigSnapshot(
+                    repository, parts.index(), head.commit().showing(tree.id(), commit.schemaAfter()), tree);
+        }
+
+        private BranchHead head() {
+            return parts.branches().open(commit.branch()).head();
+        }
+    }
+
+    @Override
+    public List<Reach> reach(
+            ConfigRoot root, Region readable, String branch, CommitId commit, Map<String, String> moves) {
+        return root.parts().ledgers().within(readable.set()).reach(branch, commit, moves);
+    }
+
+    @Override
+    public void forEachRemoval(ConfigDiff diff, Consumer<String> action) {
+        diff.forEachRemoval(action);
     }
 
     @Override

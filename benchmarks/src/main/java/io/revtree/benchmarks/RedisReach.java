@@ -102,8 +102,8 @@ public class RedisReach extends SideBySide {
     }
 
     private static void reach(ConfigRoot root, Consumer<ConfigTransaction> edit, int expected) {
-        List<Bridge.ReachCounter> counters = new ArrayList<>();
-        var preview = root.with(Bridge.CORE.countingReach(root, counters::add))
+        List<Bridge.PreviewedCommit> counters = new ArrayList<>();
+        var preview = root.with(Bridge.CORE.observingPreviews(root, counters::add))
                 .prepare(edit)
                 .preview();
         var reach = counters.get(0).count(Region.ALL, preview.moves());

@@ -173,8 +173,8 @@ abstract class Campuses {
 
     /** Returns the reach of a change for a caller who reads a region. */
     static List<Reach> reach(ConfigRoot root, Region readable, Function<ConfigBranch, PreparedCommit> change) {
-        List<Bridge.ReachCounter> counters = new ArrayList<>();
-        var preview = change.apply(root.with(Bridge.CORE.countingReach(root, counters::add)))
+        List<Bridge.PreviewedCommit> counters = new ArrayList<>();
+        var preview = change.apply(root.with(Bridge.CORE.observingPreviews(root, counters::add)))
                 .preview();
         return counters.get(0).count(readable, preview.moves());
     }

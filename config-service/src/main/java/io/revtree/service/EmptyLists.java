@@ -16,6 +16,7 @@ import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.request.Patch;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.value.SourceMap;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmptyLists {
 
-    /** An empty list or map, by the path of its node and its field there. */
-    record Place(String path, String field) {}
+    /** The greatest number of lists of one write whose layers are looked up. */
+    public static final int PLACES_MAX = 1_000;
 
     /** The way in which an author has left a list without elements. */
     private enum Intent {
         /** By {@code []} or <code>{}</code>, or by removing the last element. */
         EMPTY,
-        /** By {@code null}, which asks for the inherited list and needs no warning. */
+        /** By {@code null}, which asks for the inherited list and needs no advice. */
         INHERIT
     }
 
@@ -54,16 +55,27 @@ public final class EmptyLists {
     /** The fields by the paths of their nodes. The first intent for a field stays, so patches are added before changes. */
     private final Map<String, Map<String, Intent>> found = new LinkedHashMap<>();
 
-    EmptyLists(Schema schema) {
+    public EmptyLists(Schema schema) {
         this.schema = schema;
     }
 
+    /** Returns the lists that some texts spell as empty. The texts are only read if the schema has inheritance. */
+    public static List<WriteInput.EmptyList> inTexts(Stream<SourceMap> texts, Schema schema) {
+        if (schema.layers().isEmpty()) {
+            return List.of();
+        }
+        EmptyLists lists = new EmptyLists(schema);
+        texts.forEach(lists::addText);
+        return lists.places();
+    }
+
     /** Returns the lists that are meant to be empty. */
-    List<Place> places() {
+    public List<WriteInput.EmptyList> places() {
         return found.entrySet().stream()
                 .flatMap(node -> node.getValue().entrySet().stream()
                         .filter(field -> field.getValue() == Intent.EMPTY)
-                        .map(field -> new Place(node.getKey(), field.getKey())))
+                        .map(field -> new WriteInput.EmptyList(node.getKey(), field.getKey())))
+                .limit(PLACES_MAX)
                 .toList();
     }
 
@@ -123,7 +135,7 @@ public final class EmptyLists {
     }
 
     /** Adds the lists that a parsed text spells as empty, unless it is too large. */
-    void addText(SourceMap text) {
+    private void addText(SourceMap text) {
         if (!text.nodes().isEmpty()
                 && text.nodes().stream().mapToLong(Message::getSerializedSize).sum() <= TEXT_BYTES_MAX) {
             addNodes(
@@ -193,7 +205,7 @@ public final class EmptyLists {
     private void add(String path, Descriptor type, String field, Intent intent) {
         boolean inherits = paired.computeIfAbsent(
                 type.getFullName() + "." + firstName(field), name -> Bridge.isPaired(schema, name));
-        if (inherits && found.size() < LayerLookup.NODES_MAX) {
+        if (inherits && found.size() < PLACES_MAX) {
             found.computeIfAbsent(path, unused -> new LinkedHashMap<>()).putIfAbsent(field, intent);
         }
     }

@@ -13,9 +13,12 @@ import io.revtree.Conflict;
 import io.revtree.Violation;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.service.bind.Bind;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param reach the targets that a dry run would make due, for each reconciler of the branch; none while there are conflicts
  * @param selection the nodes that an edit with conditions has selected; null for other writes
  * @param heirs the changes of inherited values in a dry run or a review; null if there are none, and while there are conflicts
- * @param warnings the effects of the write that its author may not have meant, each with its place and remedy
+ * @param advice the effects of the write that its author may not have meant, each with its place and remedy
  */
 public record Outcome(
         @Bind(value = LOWER_CASE, name = "outcome", after = "committed")
@@ -60,7 +63,7 @@ public record Outcome(
         @Bind(OMIT_EMPTY) List<Reach> reach,
         @Nullable NodeSelection selection,
         @Nullable HeirChanges heirs,
-        @Bind(OMIT_EMPTY) List<String> warnings) {
+        @Bind(OMIT_EMPTY) List<Advice> advice) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED = new Outcome(
@@ -80,6 +83,10 @@ public record Outcome(
             null,
             null,
             List.of());
+
+    /** The advice of the member {@code warnings}. A command line of 0.5 prints that, and finds the other advice itself. */
+    private static final Set<AdviceCode> WARNINGS =
+            Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED, AdviceCode.BRANCH_IN_REVIEW);
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -149,54 +156,72 @@ public record Outcome(
 
     /** Returns this outcome with another selection of its changes. */
     public Outcome showing(FirstChanges some) {
-        return with(some, undone, result, deadline, proposal, reliesOn, reach, selection, heirs, warnings);
+        return with(some, undone, result, deadline, proposal, reliesOn, reach, selection, heirs, advice);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit target) {
-        return with(changes, target, result, deadline, proposal, reliesOn, reach, selection, heirs, warnings);
+        return with(changes, target, result, deadline, proposal, reliesOn, reach, selection, heirs, advice);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
-        return with(changes, undone, node, deadline, proposal, reliesOn, reach, selection, heirs, warnings);
+        return with(changes, undone, node, deadline, proposal, reliesOn, reach, selection, heirs, advice);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
     public Outcome waiting(@Nullable DeadlineStatus status) {
-        return with(changes, undone, result, status, proposal, reliesOn, reach, selection, heirs, warnings);
+        return with(changes, undone, result, status, proposal, reliesOn, reach, selection, heirs, advice);
     }
 
     /** Returns this outcome with the proposal that it belongs to. */
     public Outcome of(Proposal opened) {
-        return with(changes, undone, result, deadline, opened, reliesOn, reach, selection, heirs, warnings);
+        return with(changes, undone, result, deadline, opened, reliesOn, reach, selection, heirs, advice);
     }
 
     /** Returns this outcome with the waiting commits that it relies on. */
     public Outcome relyingOn(List<DeadlineStatus> waiting) {
-        return with(changes, undone, result, deadline, proposal, waiting, reach, selection, heirs, warnings);
+        return with(changes, undone, result, deadline, proposal, waiting, reach, selection, heirs, advice);
     }
 
     /** Returns this outcome with the targets that it would make due. */
     public Outcome reaching(List<Reach> targets) {
-        return with(changes, undone, result, deadline, proposal, reliesOn, targets, selection, heirs, warnings);
+        return with(changes, undone, result, deadline, proposal, reliesOn, targets, selection, heirs, advice);
     }
 
     /** Returns this outcome with the nodes that its edit has selected. */
     public Outcome selecting(NodeSelection nodes) {
-        return with(changes, undone, result, deadline, proposal, reliesOn, reach, nodes, heirs, warnings);
+        return with(changes, undone, result, deadline, proposal, reliesOn, reach, nodes, heirs, advice);
     }
 
     /** Returns this outcome with the changes of its heirs. */
     public Outcome passingOn(@Nullable HeirChanges inherited) {
-        return with(changes, undone, result, deadline, proposal, reliesOn, reach, selection, inherited, warnings);
+        return with(changes, undone, result, deadline, proposal, reliesOn, reach, selection, inherited, advice);
     }
 
-    /** Returns this outcome with further warnings. */
-    public Outcome warning(List<String> more) {
-        List<String> all =
-                Stream.concat(warnings.stream(), more.stream()).distinct().toList();
+    /** Returns this outcome with further advice. */
+    public Outcome advising(List<Advice> more) {
+        if (more.isEmpty()) {
+            return this;
+        }
+        List<Advice> all =
+                Stream.concat(advice.stream(), more.stream()).distinct().toList();
         return with(changes, undone, result, deadline, proposal, reliesOn, reach, selection, heirs, all);
+    }
+
+    /** Returns this outcome of a proposed write with the advice of its dry run on the target branch. */
+    public Outcome advisedAs(Outcome preview) {
+        return with(
+                changes, undone, result, deadline, proposal, preview.reliesOn, reach, selection, heirs, preview.advice);
+    }
+
+    /** Returns the texts of the advice about inheritance and proposed branches, for clients that do not know {@code advice}. */
+    @Bind(value = OMIT_EMPTY, after = "advice")
+    public List<String> warnings() {
+        return advice.stream()
+                .filter(each -> each.isAnyOf(WARNINGS))
+                .map(Advice::text)
+                .toList();
     }
 
     private Outcome with(
@@ -209,7 +234,7 @@ public record Outcome(
             List<Reach> reach,
             @Nullable NodeSelection selection,
             @Nullable HeirChanges heirs,
-            List<String> warnings) {
+            List<Advice> advice) {
         return new Outcome(
                 kind,
                 commit,
@@ -226,6 +251,6 @@ public record Outcome(
                 reach,
                 selection,
                 heirs,
-                warnings);
+                advice);
     }
 }

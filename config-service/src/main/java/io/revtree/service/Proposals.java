@@ -1,9 +1,11 @@
 package io.revtree.service;
 
 import io.revtree.ChangeId;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Passage;
 import io.revtree.status.Deadline;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,5 +88,14 @@ public interface Proposals {
      *
      * @param expect the id of the only change that may land; null for any that has its approvals
      */
-    Outcome land(long id, @Nullable ChangeId expect, int changesMax);
+    default Outcome land(long id, @Nullable ChangeId expect, int changesMax) {
+        return land(id, expect, Set.of(), changesMax);
+    }
+
+    /**
+     * Lands a proposal, unless its review has advice with one of some codes.
+     *
+     * @throws AdviceException if it has
+     */
+    Outcome land(long id, @Nullable ChangeId expect, Set<AdviceCode> failOn, int changesMax);
 }

@@ -29,6 +29,7 @@ public interface TreeHead extends TreeState {
      * @throws MergeConflictException if conflicts are left undecided; a dry run returns them instead
      * @throws RuleViolationException if checks refuse the commit; a dry run returns the violations instead
      * @throws UnexpectedChangeException if the change is not the expected one
+     * @throws AdviceException if the write has advice on which it is to fail; a dry run returns the advice instead
      * @throws RequestException if the request makes no sense, or one of its conditions does not hold
      */
     Outcome write(Write write, WriteOptions options);

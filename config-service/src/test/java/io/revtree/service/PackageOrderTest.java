@@ -22,6 +22,7 @@ class PackageOrderTest {
     private static final String NOTIFY = "io.revtree.service.notify";
     private static final String FILTER = "io.revtree.service.filter";
     private static final String REVIEW = "io.revtree.service.review";
+    private static final String ADVICE = "io.revtree.service.advice";
     private static final String ROOT = "io.revtree.service.root";
     private static final String LIVE = "io.revtree.service.live";
 
@@ -42,11 +43,11 @@ class PackageOrderTest {
             "io.revtree.service.folder",
             "io.revtree.service.table",
             "io.revtree.service.shape",
-            "io.revtree.service.reversal",
             AGENT,
             NOTIFY,
             FILTER,
             REVIEW,
+            ADVICE,
             ROOT,
             LIVE);
 
@@ -73,7 +74,7 @@ class PackageOrderTest {
     @Test
     void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
         assertThat(CLASSES.stream()
-                        .filter(type -> !List.of(ACCESS, AGENT, NOTIFY, FILTER, REVIEW, ROOT, LIVE)
+                        .filter(type -> !List.of(ACCESS, AGENT, NOTIFY, FILTER, REVIEW, ADVICE, ROOT, LIVE)
                                 .contains(type.getPackageName()))
                         .flatMap(PackageOrderTest::usedBy))
                 .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));

@@ -9,11 +9,13 @@ import io.revtree.examples.access.Device;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.service.access.Grant;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.reversal.Reversals;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
 import io.revtree.service.text.InputListener;
@@ -22,13 +24,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Files that take back a commit are told from ordinary edits. */
+/** Files that undo a commit are told from ordinary edits. */
 class ReversalsTest {
     private static final WriteOptions DRY_RUN = WriteOptions.dryRun(Choices.NONE, Integer.MAX_VALUE);
     private static final WriteOptions COMMIT = ReviewedNetwork.COMMIT.showing(0);
@@ -67,8 +70,15 @@ class ReversalsTest {
         Folder folder = new Folder("config", List.of("/devices/*"), null, files);
         TreeService service = network.service("anna");
         TreeHead head = service.head(null);
-        return Reversals.ofFolder(
-                service, head, folder, head.apply(folder, ApplyOptions.STANDARD, options, done -> {}));
+        return reversals(
+                head.apply(folder, ApplyOptions.STANDARD, options, done -> {}).outcome());
+    }
+
+    private static List<String> reversals(Outcome outcome) {
+        return outcome.advice().stream()
+                .filter(each -> each.isAnyOf(Set.of(AdviceCode.UNDOES_COMMIT, AdviceCode.REPEATS_ROLLBACK)))
+                .map(Advice::text)
+                .toList();
     }
 
     private String rolledBack(int... vlans) {
@@ -88,8 +98,8 @@ class ReversalsTest {
                 "/devices",
                 false);
         List<Edit> edits = rows.edits(new InputListener(done -> count -> {}, errors -> {}));
-        return Reversals.ofImport(
-                service, head, head.write(new Write.Edits(edits, List.of(), null), options), rows::decides);
+        return reversals(head.write(
+                new Write.Edits(edits, List.of(), null), options.readFrom(new WriteInput(true, List.of(), List.of()))));
     }
 
     @Test

@@ -99,15 +99,6 @@ public final class StoredFields {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether the owner has decided that a field only looks like a secret. */
-    public static boolean isNotSecret(FieldDescriptor field) {
-        return field.getOptions()
-                .getUnknownFields()
-                .getField(Options.NOT_SECRET_FIELD_NUMBER)
-                .getVarintList()
-                .contains(1L);
-    }
-
     /** Returns whether the native form spells the values or names of a field otherwise than free JSON would. */
     public static boolean hasOwnSpelling(FieldDescriptor field) {
         InferredType type = InferredType.of(field);

@@ -170,7 +170,7 @@ public final class EditCommand extends CommitCommand {
     }
 
     @Override
-    protected String conflictAdvice() {
+    protected String conflictRemedy() {
         return TakeOption.ADVICE;
     }
 }

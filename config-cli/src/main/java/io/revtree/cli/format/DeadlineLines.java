@@ -6,7 +6,6 @@ import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Formats the state of commits that have a deadline. */
@@ -74,13 +73,5 @@ public final class DeadlineLines {
                         ", ",
                         commits.size() == 1 ? "commit " : "commits ",
                         commits.size() > IDS_MAX ? " and " + (commits.size() - IDS_MAX) + " more" : ""));
-    }
-
-    /** Returns the note about a waiting commit whose values a write repeats. Scripts read its beginning. */
-    public static String reliance(DeadlineStatus waiting, UnaryOperator<String> nextCommand) {
-        return "relies on commit " + waiting.commit()
-                + ", which has set some of these values and can still be taken back; "
-                + nextCommand.apply("unconfirmed --wait " + CommitLines.shortId(waiting.commit()))
-                + " waits for its end";
     }
 }

@@ -271,7 +271,7 @@ final class InputScan {
                 cell -> declared != null && StoredFields.named(declared.type(), cell, true) != null;
         CsvTable table = CsvTable.read(file.bytes().toByteArray(), file.name(), file.charset(), isHeading)
                 .without(file.skipped());
-        table.notes().forEach(note -> notes.accept(InferenceNote.TABLE, note));
+        table.advice().forEach(each -> notes.accept(InferenceNote.TABLE, each.text()));
         if (table.isTrimmed()) {
             notes.accept(InferenceNote.TABLE, file.name() + ": cells lose their outer blanks, unless they have quotes");
         }

@@ -244,7 +244,7 @@ final class SchemaGrowth {
             use.misfitPlace = place;
             use.widening = widening;
         }
-        boolean isDecided = ((StoredFields.isNotSecret(field) && shape.isScalar())
+        boolean isDecided = ((LikelySecrets.isNotSecret(field) && shape.isScalar())
                         || shared.families().namesLayers(field))
                 && !guesses.namesSecret(place);
         if (!isSecret && !isDecided) {

@@ -3,7 +3,6 @@ package io.revtree.cli.load;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
@@ -20,10 +19,12 @@ import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.folder.DocumentFiles.ChildFile;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Consumer<List<String>> withMarkup;
+    private final InputFindings findings;
     private final boolean isDryRun;
     private final Terminal terminal;
 
@@ -61,7 +63,13 @@ final class DirectoryInput implements ImportInput {
     private record Child(Path file, Edit edit, boolean clearsNode) {}
 
     /** @param withMarkup hears of the files of {@link DocumentFiles#withMarkup} */
-    DirectoryInput(Path directory, Consumer<List<String>> withMarkup, boolean isDryRun, Terminal terminal) {
+    DirectoryInput(
+            Path directory,
+            Consumer<List<String>> withMarkup,
+            InputFindings findings,
+            boolean isDryRun,
+            Terminal terminal) {
+        this.findings = findings;
         this.isDryRun = isDryRun;
         this.withMarkup = withMarkup;
         this.directory = directory;
@@ -109,7 +117,7 @@ final class DirectoryInput implements ImportInput {
         withMarkup.accept(reader.withMarkup());
         List<Path> clearing =
                 children.stream().filter(Child::clearsNode).map(Child::file).toList();
-        if (!clearing.isEmpty() && !isDryRun) {
+        if (!clearing.isEmpty() && !isDryRun && terminal.canAsk()) {
             confirm(clearing);
         }
         return tree.write(children.stream().map(Child::edit).toList());
@@ -207,8 +215,10 @@ final class DirectoryInput implements ImportInput {
 
     private void noteSkipped(List<Path> skipped, String reason) {
         if (!skipped.isEmpty()) {
-            terminal.errorLine("revtree: skipped " + Text.plain(skipped.get(0).toString())
-                    + (skipped.size() > 1 ? " and " + (skipped.size() - 1) + " more" : "") + "; " + reason);
+            findings.add(AdviceCode.IGNORES_INPUT.at(
+                    skipped.get(0).toString(),
+                    "skipped " + skipped.get(0) + (skipped.size() > 1 ? " and " + (skipped.size() - 1) + " more" : "")
+                            + "; " + reason));
         }
     }
 
@@ -238,12 +248,6 @@ final class DirectoryInput implements ImportInput {
             }
         }
         return key;
-    }
-
-    @Override
-    public boolean decides(String path, FieldPath field) {
-        return Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
-                .anyMatch(maps::containsKey);
     }
 
     @Override

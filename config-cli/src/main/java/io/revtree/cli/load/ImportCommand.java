@@ -10,7 +10,6 @@ import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.cli.infer.UnmarkedSecrets;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
@@ -20,26 +19,23 @@ import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TypedPath;
 import io.revtree.service.folder.DocumentFiles;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.reversal.Reversals;
 import io.revtree.service.table.CsvTable;
-import io.revtree.service.text.AlteredValues;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
-import io.revtree.service.text.Text;
+import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.Arguments;
 import io.revtree.service.value.SourceLocation;
-import io.revtree.service.value.SourceMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,10 +104,9 @@ public final class ImportCommand extends CommitCommand {
     @Mixin
     private ExtendOptions extension = new ExtendOptions();
 
-    private final AlteredValues altered = new AlteredValues();
+    private final InputFindings findings = new InputFindings();
     private final Set<String> withMarkup = new LinkedHashSet<>();
     private @Nullable ImportInput input;
-    private List<String> secretWarnings = List.of();
 
     @Override
     protected void run(Output out) {
@@ -135,9 +130,22 @@ public final class ImportCommand extends CommitCommand {
         return options(typed(), Choices.NONE, false);
     }
 
+    /** Returns the options with the findings of the readers. */
+    private WriteOptions afterReading(Schema schema) {
+        // In a schema that was not made for files, !!binary is the ordinary spelling of bytes.
+        if (!withMarkup.isEmpty() && FileForm.hasPlainSpelling(schema.root().getFile())) {
+            String first = withMarkup.iterator().next();
+            findings.add(AdviceCode.ALTERS_VALUE.at(
+                    first,
+                    "a first line such as #cloud-config, or the tag !!binary, is not kept: " + first
+                            + (withMarkup.size() > 1 ? " and others" : "") + "; add it again after an export"));
+        }
+        return options().readFrom(findings.ofFiles(Objects.requireNonNull(input).sources(), schema));
+    }
+
     private ImportTarget asStored(TreeConnection tree, TreeHead head) {
         return ImportTarget.of(
-                head, head.commit().id().toString(), tree.service().codec(), options());
+                head, head.commit().id().toString(), tree.service().codec(), () -> afterReading(head.schema()));
     }
 
     private Outcome putAsStored(ImportInput given, String place, TreeConnection tree) {
@@ -171,7 +179,7 @@ public final class ImportCommand extends CommitCommand {
                         "a change of the schema cannot be rolled back; store it first, with revtree infer --extend and revtree schema, or leave out the deadline");
             }
             try {
-                return put(given, place, ImportTarget.extending(head, newer, options()));
+                return put(given, place, ImportTarget.extending(head, newer, () -> afterReading(newer)));
             } catch (ConfigException e) {
                 TreeHead newest = tree.service().head(tree.branch());
                 if (tries == TRIES_MAX
@@ -197,24 +205,17 @@ public final class ImportCommand extends CommitCommand {
                 needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
     }
 
-    /** Writes the input, and tells of its secrets that are not sealed. */
+    /** Writes the input, and names the places of the secrets that cannot be sealed. */
     private Outcome put(ImportInput given, String place, ImportTarget target) {
         Schema schema = target.state().schema();
         return given.put(
                 place,
                 new ImportTarget(
                         target.state(),
-                        extension.isGiven() ? target.codec() : target.codec().noting(altered),
+                        extension.isGiven() ? target.codec() : findings.watching(target.codec()),
                         edits -> {
-                            // The search runs beside the commit, so that a large import does not wait for it.
-                            CompletableFuture<List<String>> unmarked = CompletableFuture.supplyAsync(
-                                    () -> extension.isGiven() ? List.of() : UnmarkedSecrets.warnings(edits, schema));
                             try {
-                                Outcome outcome = target.write(edits);
-                                secretWarnings = unmarked.exceptionally(fault ->
-                                                List.of("the input could not be searched for unmarked secrets"))
-                                        .join();
-                                return outcome;
+                                return target.write(edits);
                             } catch (ConfigException e) {
                                 // A server reports such a refusal as one of unfit input.
                                 if (e instanceof SecretException
@@ -233,14 +234,14 @@ public final class ImportCommand extends CommitCommand {
             throw usage("the files of a directory are read by their endings; leave out --format");
         }
         if (!isDirectory && (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv"))) {
-            return new TableInput(tables.read(file, terminal().in()), appends, terminal());
+            return new TableInput(tables.read(file, terminal().in()), appends, findings, terminal());
         }
         if (tables.isGiven() || appends) {
             throw usage("--append, --encoding and --skip are only for tables");
         }
         if (isDirectory) {
             return new DirectoryInput(
-                    Path.of(file), withMarkup::addAll, options().isDryRun(), terminal());
+                    Path.of(file), withMarkup::addAll, findings, options().isDryRun(), terminal());
         }
         if (format == null && file.matches("(?is).*\\.(xlsx?|ods)")) {
             throw new CommandFault(file + " is a workbook; save its sheet as CSV, and import that");
@@ -265,34 +266,5 @@ public final class ImportCommand extends CommitCommand {
     @Override
     protected @Nullable SourceLocation locate(Violation violation) {
         return input == null ? null : input.locate(violation);
-    }
-
-    @Override
-    protected Stream<SourceMap> sources() {
-        return input == null ? Stream.empty() : input.sources();
-    }
-
-    @Override
-    protected List<String> warnings(Outcome outcome, TreeConnection tree) {
-        return input == null
-                ? List.of()
-                : Stream.of(
-                                secretWarnings,
-                                altered.warnings(),
-                                markupWarnings(tree.head().schema()),
-                                Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides),
-                                input instanceof TableInput
-                                        ? List.<String>of()
-                                        : RemovedNodes.notes(outcome, place(), tree.service(), this::onBranch))
-                        .flatMap(List::stream)
-                        .toList();
-    }
-
-    /** In a schema that was not made for files, {@code !!binary} is the ordinary spelling of bytes. */
-    private List<String> markupWarnings(Schema schema) {
-        return withMarkup.isEmpty() || !FileForm.hasPlainSpelling(schema.root().getFile())
-                ? List.of()
-                : List.of("a first line such as #cloud-config, or the tag !!binary, is not kept: "
-                        + Text.plain(withMarkup.iterator().next()) + (withMarkup.size() > 1 ? " and others" : ""));
     }
 }

@@ -1,6 +1,5 @@
 package io.revtree.cli.load;
 
-import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.SchemaExtender;
@@ -25,9 +24,6 @@ interface ImportInput {
     /** Returns where the input has the value of a violation of the last {@link #put}; null if it does not have the node. */
     @Nullable
     SourceLocation locate(Violation violation);
-
-    /** Returns whether the last {@link #put} has decided a field of a node, or with {@link FieldPath#NODE} the node's existence. */
-    boolean decides(String path, FieldPath field);
 
     /** Returns the JSON or YAML texts of the last write. */
     default Stream<SourceMap> sources() {

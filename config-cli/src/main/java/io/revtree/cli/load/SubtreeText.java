@@ -3,9 +3,7 @@ package io.revtree.cli.load;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import io.revtree.ConfigPath;
 import io.revtree.DuplicateKeyException;
-import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.infer.ExtendedSchema;
@@ -14,10 +12,11 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.service.EmptyListWarnings;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Json;
@@ -26,6 +25,7 @@ import io.revtree.service.value.SingleFile;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,6 @@ public final class SubtreeText implements ImportInput {
     private final String name;
     private @Nullable SourceMap map;
     private boolean isMerged;
-    private ConfigPath replaced = ConfigPath.ROOT;
 
     /** Creates a text with the name by which errors and locations call it. */
     public SubtreeText(JsonSource text, String name) {
@@ -62,15 +61,14 @@ public final class SubtreeText implements ImportInput {
     /** Writes the text to a path as an edit of a base, which is merged with the commits since. */
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         isMerged = !base.equals(tree.head().commit().id().toString());
-        Outcome outcome =
-                put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options));
-        return EmptyListWarnings.ofTexts(sources(), outcome, tree.service(), tree.head());
+        Supplier<WriteOptions> afterReading = () -> options.readFrom(
+                WriteInput.NONE.with(EmptyLists.inTexts(sources(), tree.head().schema())));
+        return put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), afterReading));
     }
 
     @Override
     public Outcome put(String path, ImportTarget tree) {
         TypedPath place = tree.state().place(path);
-        replaced = place.path();
 
         try {
             text = place.isContainer()
@@ -109,11 +107,6 @@ public final class SubtreeText implements ImportInput {
         return IntStream.range(0, list.size())
                 .mapToObj(i -> json.parseWhole(new ParsedValue(text, list.get(i), "$[" + i + "]"), type, name))
                 .toList();
-    }
-
-    @Override
-    public boolean decides(String path, FieldPath field) {
-        return ConfigPath.parse(path).startsWith(replaced);
     }
 
     @Override

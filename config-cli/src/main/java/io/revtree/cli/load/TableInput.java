@@ -1,7 +1,7 @@
 package io.revtree.cli.load;
 
-import io.revtree.FieldPath;
 import io.revtree.Violation;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.terminal.ProgressPrinter;
@@ -10,6 +10,8 @@ import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
 import java.util.List;
@@ -20,11 +22,13 @@ final class TableInput implements ImportInput {
 
     private final TableFile file;
     private final boolean appends;
+    private final InputFindings findings;
     private final Terminal terminal;
 
     private @Nullable TableImport table;
 
-    TableInput(TableFile file, boolean appends, Terminal terminal) {
+    TableInput(TableFile file, boolean appends, InputFindings findings, Terminal terminal) {
+        this.findings = findings;
         this.file = file;
         this.appends = appends;
         this.terminal = terminal;
@@ -39,9 +43,14 @@ final class TableInput implements ImportInput {
     public Outcome put(String path, ImportTarget tree) {
         TableImport rows = new TableImport(file, tree.state(), path, appends);
         table = rows;
-        rows.notes().forEach(this::note);
-        List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));
-        rows.warnings().forEach(this::note);
+        List<Edit> edits;
+        try {
+            edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));
+        } catch (InputException e) {
+            rows.advice().forEach(each -> note(AdviceLines.line(each))); // a wrong guess may explain the errors
+            throw e;
+        }
+        rows.advice().forEach(findings::add);
         Outcome outcome = tree.write(edits);
         if (outcome.isCommitted() || !outcome.changes().isEmpty()) {
             note(rows.summary());
@@ -56,10 +65,5 @@ final class TableInput implements ImportInput {
     @Override
     public @Nullable SourceLocation locate(Violation violation) {
         return table == null ? null : table.locate(violation.path(), violation.field());
-    }
-
-    @Override
-    public boolean decides(String path, FieldPath field) {
-        return table != null && table.decides(path, field);
     }
 }

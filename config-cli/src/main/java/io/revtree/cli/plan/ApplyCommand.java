@@ -11,22 +11,16 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.write.CommitCommand;
 import io.revtree.folder.ApplyOptions;
-import io.revtree.folder.FolderReport;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.reversal.Reversals;
-import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
-import io.revtree.service.value.SourceMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,8 +52,6 @@ public final class ApplyCommand extends CommitCommand {
     /** The files of the folder; null for a saved plan. */
     private @Nullable FolderFiles files;
 
-    private Supplier<List<String>> reversals = List::of;
-
     @Override
     protected void run(Output out) {
         if (Files.isDirectory(source)) {
@@ -74,9 +66,9 @@ public final class ApplyCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             FolderFiles read = FolderFiles.read(source, tree.head(), ProgressPrinter.ofFolders(terminal()));
             files = read;
-            FileWarnings.of(read, tree.head().schema()).forEach(this::note);
+            WriteOptions ofFiles = options.readFrom(read.input(tree.head().schema()));
             Application application = new Application(read.folder(), merge.how());
-            commit(tree, out, () -> explained(apply(application, tree, options)));
+            commit(tree, out, () -> application.run(tree, ofFiles, terminal()).outcome());
         }
     }
 
@@ -86,9 +78,13 @@ public final class ApplyCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             Application application = new Application(plan.folderFor(tree), plan.how());
             commit(tree, out, () -> {
-                FolderOutcome applied = apply(application, tree, options.expecting(plan.change()));
+                FolderOutcome applied = application.run(tree, options.expecting(plan.change()), terminal());
                 requireHolds(plan.change(), applied);
-                return explained(applied);
+                if (applied.report().alreadyApplied() != null) {
+                    note("this plan is already applied, by commit "
+                            + applied.report().alreadyApplied());
+                }
+                return applied.outcome();
             });
         } catch (UnexpectedChangeException e) {
             throw new CommandFault(
@@ -96,17 +92,6 @@ public final class ApplyCommand extends CommitCommand {
                             + " committed. The change as it would be now is printed; plan again",
                     e);
         }
-    }
-
-    private FolderOutcome apply(Application application, TreeConnection tree, WriteOptions options) {
-        FolderOutcome applied = application.run(tree, options, terminal());
-        reversals = () -> Reversals.ofFolder(tree.service(), tree.head(), application.folder(), applied);
-        return applied;
-    }
-
-    @Override
-    protected List<String> warnings(Outcome outcome, TreeConnection tree) {
-        return reversals.get();
     }
 
     /** Refuses options that would make another change than that of the plan. The plan's own may be repeated. */
@@ -147,31 +132,8 @@ public final class ApplyCommand extends CommitCommand {
         }
     }
 
-    /** Tells the user where the tree still differs from the files. */
-    private Outcome explained(FolderOutcome applied) {
-        FolderReport report = applied.report();
-        if (report.alreadyApplied() != null) {
-            note("this plan is already applied, by commit " + report.alreadyApplied());
-            return applied.outcome();
-        }
-        if (!report.drift().isEmpty()) {
-            note("drift stays in " + Text.count(report.drift().size(), "node", "nodes") + "; revtree plan lists it");
-        }
-        if (!report.handedOver().isEmpty()) {
-            note("another folder has applied " + Text.plain(report.handedOver().get(0))
-                    + (report.handedOver().size() > 1 ? " and more nodes without files" : "")
-                    + ", so only that folder or --exact can remove it; revtree folders lists the folders");
-        }
-        if (!report.removals().isEmpty()) {
-            note(Text.count(report.removals().size(), "node without a file stays", "nodes without files stay")
-                    + "; revtree plan lists the removals, and --prune"
-                    + (report.emptyPatterns().isEmpty() ? "" : " with --allow-empty") + " makes them");
-        }
-        return applied.outcome();
-    }
-
     @Override
-    protected String conflictAdvice() {
+    protected String conflictRemedy() {
         return files == null ? source + " no longer holds; plan again" : FolderOptions.ADVICE;
     }
 
@@ -183,10 +145,5 @@ public final class ApplyCommand extends CommitCommand {
     @Override
     protected @Nullable SourceLocation locate(Conflict conflict) {
         return files == null ? null : files.locate(conflict.path(), conflict.field());
-    }
-
-    @Override
-    protected Stream<SourceMap> sources() {
-        return files == null ? Stream.empty() : files.sources();
     }
 }

@@ -2,9 +2,11 @@ package io.revtree.cli.plan;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.bridge.Reach;
+import io.revtree.service.request.Advice;
 import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,12 +30,16 @@ final class MarkdownPlan {
 
     private MarkdownPlan() {}
 
-    static void print(PlanReport plan, List<Reach> reach, Output out) {
+    static void print(PlanReport plan, List<Advice> advice, List<Reach> reach, Output out) {
         out.line("### Plan for " + span(plan.folder()) + " on " + span(plan.branch()));
         out.line("");
         out.line(plan.summary().substring(0, 1).toUpperCase(Locale.ROOT)
                 + plan.summary().substring(1));
         List<Block> blocks = new ArrayList<>();
+        if (!advice.isEmpty()) {
+            blocks.add(new Block(new PlanReport.Section(
+                    "Warnings", lines -> advice.forEach(each -> lines.accept("! " + AdviceLines.line(each))))));
+        }
         if (!reach.isEmpty()) {
             blocks.add(new Block(new PlanReport.Section(
                     "Reach", lines -> reach.forEach(each -> lines.accept("~ " + SummaryLines.reach(each))))));

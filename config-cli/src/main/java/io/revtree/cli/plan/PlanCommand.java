@@ -2,22 +2,20 @@ package io.revtree.cli.plan;
 
 import io.revtree.ChangeId;
 import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.FailOnOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.Folder;
-import io.revtree.internal.bridge.Reach;
-import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.reversal.Reversals;
-import io.revtree.service.text.Text;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +33,7 @@ import picocli.CommandLine.TypeConversionException;
         description = {
             "Print what applying a folder of files would change, and commit nothing.",
             "The plan also has the drift that stays, the nodes whose files are gone, conflicts and violations. The exit"
-                    + " code is 1 if there are conflicts or violations. The id of the change goes to stderr."
+                    + " code is 1 if there are conflicts, violations, or advice that --fail-on names. The id of the change goes to stderr."
         },
         footer = {
             "",
@@ -56,10 +54,7 @@ public final class PlanCommand extends ServiceCommand {
     @Parameters(paramLabel = "DIR", description = "The folder with revtree.yaml, as export --dir writes it.")
     private Path directory = Path.of("");
 
-    @Option(
-            names = "--out",
-            paramLabel = "FILE",
-            description = "Save the plan for apply, unless it has conflicts or violations.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Save the plan for apply, unless the command fails.")
     private @Nullable Path file;
 
     @Option(names = "--exit-code", description = "Exit with 4 if the plan has changes.")
@@ -74,6 +69,9 @@ public final class PlanCommand extends ServiceCommand {
 
     @Mixin
     private FolderOptions merge = new FolderOptions();
+
+    @Mixin
+    private FailOnOption failOn = new FailOnOption();
 
     private boolean hasChanges;
 
@@ -90,39 +88,40 @@ public final class PlanCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         List<String> take = merge.take();
-        WriteOptions dryRun = WriteOptions.dryRun(Choices.of(take, null), Integer.MAX_VALUE);
+        WriteOptions dryRun =
+                WriteOptions.dryRun(Choices.of(take, null), Integer.MAX_VALUE).failingOn(failOn.codes(terminal()));
         try (TreeConnection tree = openToRead()) {
             FolderFiles files = FolderFiles.read(directory, tree.head(), ProgressPrinter.ofFolders(terminal()));
             Folder folder = files.folder();
-            FolderOutcome planned = new Application(folder, merge.how()).plan(tree, dryRun, terminal());
+            FolderOutcome planned = new Application(folder, merge.how())
+                    .plan(tree, dryRun.readFrom(files.input(tree.head().schema())), terminal());
             Outcome outcome = planned.outcome();
             PlanFindings findings = new PlanFindings(planned, files, tree);
             hasChanges = !outcome.changes().isEmpty();
             String obstacles = findings.obstacles();
             ChangeId id = outcome.changeId();
-            if (file != null && obstacles.isEmpty()) {
+            if (file != null
+                    && obstacles.isEmpty()
+                    && outcome.advice().stream().noneMatch(each -> each.isAnyOf(dryRun.failOn()))) {
                 SavedPlan.write(file, tree, folder, merge.how(), take, Objects.requireNonNull(id));
             }
             ExpectOption.tell(id, terminal());
             outcome.reach().forEach(each -> note(SummaryLines.reach(each)));
-            EmptyListWarnings.ofTexts(files.sources(), outcome, tree.service(), tree.head())
-                    .warnings()
-                    .forEach(each -> note(Text.plain(each)));
-            FileWarnings.of(files, tree.head().schema()).forEach(this::note);
-            Reversals.ofFolder(tree.service(), tree.head(), folder, planned).forEach(this::note);
-            print(findings.report(merge.how().prunes()), outcome.reach(), out);
+            new AdviceLines(terminal(), this::nextCommand).print(outcome.advice());
+            print(findings.report(merge.how().prunes()), outcome, out);
             if (!obstacles.isEmpty()) {
                 throw new CommandFault("the plan has " + obstacles
                         + (file == null ? "" : "; " + file + " was not written") + ". "
                         + (outcome.conflicts().isEmpty() ? "Correct the files" : FolderOptions.ADVICE));
             }
+            AdviceLines.failIfAny(outcome.advice(), dryRun.failOn());
         }
     }
 
-    private void print(PlanReport report, List<Reach> reach, Output out) {
+    private void print(PlanReport report, Outcome outcome, Output out) {
         try {
             if (layout == Layout.MARKDOWN) {
-                MarkdownPlan.print(report, reach, out);
+                MarkdownPlan.print(report, outcome.advice(), outcome.reach(), out);
             } else {
                 report.print(out);
             }

@@ -2,15 +2,18 @@ package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
+import io.revtree.cli.command.FailOnOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
-import io.revtree.cli.confirm.DeliveryNotes;
-import io.revtree.cli.format.DeadlineLines;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
+import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.AdviceException;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,37 +49,41 @@ public final class LandCommand extends ProposalCommand {
     private boolean isDetached;
 
     @Mixin
+    private FailOnOption failOn = new FailOnOption();
+
+    @Mixin
     private KeyFileOption key = new KeyFileOption();
 
     @Override
     protected void run(Output out) {
+        Set<AdviceCode> codes = failOn.codes(terminal());
         try (TreeConnection tree = openToCommit(author(), key, false)) {
             Proposal proposal = review(tree, id, 0).proposal();
-            Supplier<Outcome> landing = () -> tree.service().proposals().land(id, expect, 0);
+            Supplier<Outcome> landing = () -> tree.service().proposals().land(id, expect, codes, 0);
             refusals(tree, out, proposal).run(() -> {
                 // The landing of an ended proposal only reads, and tells whether its commit still waits.
                 if (proposal.deadline() == null
                         || (proposal.state() != Proposal.State.OPEN
                                 && landing.get().deadline() == null)) {
-                    print(landing.get(), tree, out);
+                    print(landing.get(), out);
                 } else {
                     new ConfirmedCommit(tree.service(), address(), terminal(), this::nextCommand)
-                            .make(landing, isDetached, outcome -> print(outcome, tree, out));
+                            .make(landing, isDetached, outcome -> print(outcome, out));
                 }
             });
+        } catch (AdviceException e) {
+            throw new AdviceLines(terminal(), this::nextCommand).refusal(e);
         }
     }
 
-    private void print(Outcome outcome, TreeConnection tree, Output out) {
+    private void print(Outcome outcome, Output out) {
         Commit commit = outcome.commit();
         Proposal proposal = outcome.proposal();
         if (commit != null) {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
             out.flush();
-            DeliveryNotes.of(tree.service(), commit, proposal == null ? null : proposal.deadline(), this::nextCommand)
-                    .forEach(this::note);
-            outcome.reliesOn().forEach(waiting -> note(DeadlineLines.reliance(waiting, this::nextCommand)));
+            new AdviceLines(terminal(), this::nextCommand).print(outcome.advice());
         } else {
             note("nothing changed"
                     + (proposal == null || proposal.state() == Proposal.State.OPEN

@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.ConflictLines;
 import io.revtree.cli.format.HeirLines;
@@ -18,12 +19,14 @@ import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
+import io.revtree.service.request.Advice;
 import io.revtree.service.request.TimeText;
 import io.revtree.service.summary.ChangeGroup;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
 import java.util.Iterator;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         out.line("");
         printChange(review);
         out.line("");
+        printAdvice(review.change().advice());
         review.comments().forEach(this::printComment);
         printState(review);
     }
@@ -129,6 +133,13 @@ record ReviewPrinter(TreeConnection tree, Output out) {
             line("(parts that you may not read are left out)");
         } else if (change.changes().isEmpty() && conflicts == 0) {
             line("(no changes)");
+        }
+    }
+
+    private void printAdvice(List<Advice> advice) {
+        advice.forEach(each -> out.line(out.style().conflict("warning: " + AdviceLines.line(each))));
+        if (!advice.isEmpty()) {
+            out.line("");
         }
     }
 

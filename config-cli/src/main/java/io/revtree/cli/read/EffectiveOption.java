@@ -26,19 +26,6 @@ public final class EffectiveOption {
         return isGiven ? own.effective() : own;
     }
 
-    /** Notes that the conditions of a search pass over inherited values, if they can. */
-    public static void noteConditions(Schema schema, String pattern, List<String> conditions, Consumer<String> note) {
-        if (schema.layers().isEmpty() || conditions.isEmpty()) {
-            return;
-        }
-        List<String> fields = ValueFilter.inheritableFields(conditions, schema.typesOf(pattern), schema);
-        if (!fields.isEmpty()) {
-            note.accept(
-                    String.join(", ", fields)
-                            + " can be inherited, and only own values count here; find --effective searches inherited ones too");
-        }
-    }
-
     /** Notes that a node inherits a value that it does not set. */
     static void noteUnset(TreeState own, String path, String field, Consumer<String> note) {
         Schema schema = own.schema();

@@ -13,8 +13,10 @@ import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
 import io.revtree.service.table.TableExport;
 import io.revtree.service.text.Text;
+import io.revtree.service.value.ValueFilter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -146,7 +148,8 @@ public final class FindCommand extends RevealingCommand {
             return;
         }
         if (!isEffective()) {
-            EffectiveOption.noteConditions(state.schema(), pattern, arguments, this::note);
+            Optional.ofNullable(ValueFilter.noteOnInheritable(arguments, pattern, state.schema()))
+                    .ifPresent(this::note);
         }
         UnaryOperator<FoundNode> shown = reveals() ? revealed(state, content, search) : UnaryOperator.identity();
         if (isTable) {

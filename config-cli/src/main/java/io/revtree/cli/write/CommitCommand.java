@@ -7,23 +7,24 @@ import io.revtree.RuleViolationException;
 import io.revtree.Violation;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.FailOnOption;
 import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.confirm.DeadlineOptions;
-import io.revtree.cli.confirm.DeliveryNotes;
-import io.revtree.cli.format.DeadlineLines;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.HeirLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
+import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -32,8 +33,7 @@ import io.revtree.service.text.Text;
 import io.revtree.service.value.FieldAssignment;
 import io.revtree.service.value.FieldCondition;
 import io.revtree.service.value.SourceLocation;
-import io.revtree.service.value.SourceMap;
-import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
 
 /**
  * A command that makes one commit and prints its id, or with {@code --dry-run} prints what the commit would change. With a deadline on a
- * store, it goes on until the commit is confirmed or taken back. With {@code --propose}, it prints the id of a proposal instead.
+ * store, it goes on until the commit is confirmed or rolled back. With {@code --propose}, it prints the id of a proposal instead.
  */
 public abstract class CommitCommand extends ServiceCommand {
 
@@ -67,6 +67,9 @@ public abstract class CommitCommand extends ServiceCommand {
 
     @Mixin
     private ExpectOption expect = new ExpectOption();
+
+    @Mixin
+    private FailOnOption failOn = new FailOnOption();
 
     @Mixin
     private IgnoreRulesOption ignoreRules = new IgnoreRulesOption();
@@ -124,6 +127,7 @@ public abstract class CommitCommand extends ServiceCommand {
     /** Opens the tree for the commit. */
     protected final TreeConnection open() {
         deadline.check();
+        Set<AdviceCode> unused = failOn.codes(terminal()); // a mistyped code is refused before an editor opens
         return openToCommit(author, key, dryRun);
     }
 
@@ -138,7 +142,8 @@ public abstract class CommitCommand extends ServiceCommand {
         return new WriteOptions(message == null ? otherwise : message, dryRun, expect.id(), choices, changesMax, null)
                 .waiving(ignoresRules(), false)
                 .confirming(proposes ? deadline.ofProposal() : deadline.deadline())
-                .by(passage());
+                .by(passage())
+                .failingOn(failOn.codes(terminal()));
     }
 
     /**
@@ -164,18 +169,8 @@ public abstract class CommitCommand extends ServiceCommand {
         return option == null ? Stream.empty() : option.originalStringValues().stream();
     }
 
-    /** Returns the effects of a commit or a dry run that its author may not have meant. This must not fail. */
-    protected List<String> warnings(Outcome outcome, TreeConnection tree) {
-        return List.of();
-    }
-
-    /** Returns the texts from which the command has read nodes. */
-    protected Stream<SourceMap> sources() {
-        return Stream.empty();
-    }
-
     /** Returns the remedy for conflicts, as a sentence without a full stop. */
-    protected String conflictAdvice() {
+    protected String conflictRemedy() {
         return "Give both sides the same values there, and try again";
     }
 
@@ -191,12 +186,14 @@ public abstract class CommitCommand extends ServiceCommand {
 
     /**
      * Makes a write, and prints its outcome or the reasons of its refusal. If this process keeps the deadline of the commit, this returns
-     * once the commit is confirmed, and throws if it is taken back.
+     * once the commit is confirmed, and throws if it is rolled back.
      */
     protected final void commit(TreeConnection tree, Output out, Supplier<Outcome> write) {
         try {
-            new RefusalPrinter(tree, out, terminal(), conflictAdvice(), this::locate, this::locate)
+            new RefusalPrinter(tree, out, terminal(), conflictRemedy(), this::locate, this::locate)
                     .run(() -> make(tree, out, write));
+        } catch (AdviceException e) {
+            throw adviceLines().refusal(e);
         } catch (RequestException e) {
             if (e.reason() != RequestException.Reason.PROTECTED) {
                 throw e;
@@ -220,9 +217,7 @@ public abstract class CommitCommand extends ServiceCommand {
     private void print(Outcome outcome, TreeConnection tree, Output out) {
         Commit commit = outcome.commit();
         Proposal proposal = outcome.proposal();
-        EmptyListWarnings.ofTexts(sources(), outcome, tree.service(), tree.head())
-                .warnings()
-                .forEach(each -> note(Text.plain(each)));
+
         if (proposal != null) {
             landed("proposal " + proposal.id() + " is open");
             out.line(Long.toString(proposal.id()));
@@ -230,27 +225,30 @@ public abstract class CommitCommand extends ServiceCommand {
                 note("you have proposed this change already");
             }
             note(ProposalLines.opened(proposal, this::nextCommand));
-            warnings(outcome, tree).forEach(this::note);
+
         } else if (commit != null) {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
             out.flush();
-            warnings(outcome, tree).forEach(this::note);
-            DeliveryNotes.of(tree.service(), commit, deadline.deadline(), this::nextCommand)
-                    .forEach(this::note);
+
         } else if (dryRun) {
             printPreview(outcome, tree, out);
+            return;
         } else {
             note("nothing changed");
         }
-        outcome.reliesOn().forEach(waiting -> note(DeadlineLines.reliance(waiting, this::nextCommand)));
+        adviceLines().print(outcome.advice());
+    }
+
+    private AdviceLines adviceLines() {
+        return new AdviceLines(terminal(), this::nextCommand);
     }
 
     private void printPreview(Outcome preview, TreeConnection tree, Output out) {
         // The id comes first, since a pager or a closed pipe may end the command before its last change.
         ExpectOption.tell(preview.changeId(), terminal());
         preview.reach().forEach(each -> note(SummaryLines.reach(each)));
-        warnings(preview, tree).forEach(this::note);
+        adviceLines().print(preview.advice());
         SchemaLines.print(preview.changes().schema(), out);
         preview.changes().shown().forEach(tree.changeLines(out, false)::print);
         HeirLines.print(preview.heirs(), tree.service(), out::line);
@@ -263,5 +261,6 @@ public abstract class CommitCommand extends ServiceCommand {
         if (preview.changes().isEmpty()) {
             note("nothing would change");
         }
+        AdviceLines.failIfAny(preview.advice(), failOn.codes(terminal()));
     }
 }

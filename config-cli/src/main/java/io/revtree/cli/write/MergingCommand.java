@@ -21,7 +21,7 @@ abstract class MergingCommand extends WriteCommand {
     }
 
     @Override
-    protected final String conflictAdvice() {
+    protected final String conflictRemedy() {
         return TakeOption.ADVICE;
     }
 }

@@ -1,11 +1,7 @@
 package io.revtree.cli.write;
 
-import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.format.SummaryLines;
-import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
-import io.revtree.service.request.WriteOptions;
 import org.eclipse.jetty.server.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -17,7 +13,7 @@ import picocli.CommandLine.Parameters;
             "Give a child another key, and change all references to it.",
             "The command prints the id of the commit.",
             "The child keeps everything below it, and stays in its container. refs lists the references.",
-            "A reconciler sees a removal and then an addition; the command names it beforehand, also with --dry-run."
+            "A reconciler sees a removal and then an addition; the command warns of that, also with --dry-run."
         },
         footer = {"", "Example: revtree mv /profiles/gold /profiles/premium --dry-run"})
 public final class MvCommand extends WriteCommand {
@@ -34,17 +30,5 @@ public final class MvCommand extends WriteCommand {
             throw usage(newPath + " lacks the new key; write " + newPath + "KEY");
         }
         return tree -> Write.Edits.of(new Edit.Move(path, newPath));
-    }
-
-    /** Names the reconcilers that will see the move, since a driver may wipe a device on its removal. */
-    @Override
-    void announce(TreeConnection tree, Write write, WriteOptions options) {
-        if (options.isDryRun()) {
-            return; // it prints its reach anyway
-        }
-        WriteOptions dryRun = WriteOptions.dryRun(Choices.NONE, 0).by(options.passage());
-        tree.head().write(write, dryRun).reach().stream()
-                .filter(each -> each.moved() + each.removed() > 0 || each.isUnknown())
-                .forEach(each -> note(SummaryLines.reach(each)));
     }
 }

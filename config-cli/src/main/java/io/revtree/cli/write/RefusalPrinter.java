@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Printer of the particulars of a refused request: its conflicts, its violations, or the change that it did not expect.
  *
- * @param conflictAdvice the remedy for conflicts, as a sentence without a full stop
+ * @param conflictRemedy the remedy for conflicts, as a sentence without a full stop
  * @param conflictLocator finds the value of a conflict in the input of the command
  * @param violationLocator finds the value of a violation there
  */
@@ -31,7 +31,7 @@ public record RefusalPrinter(
         TreeConnection tree,
         Output out,
         Terminal terminal,
-        String conflictAdvice,
+        String conflictRemedy,
         Function<Conflict, @Nullable SourceLocation> conflictLocator,
         Function<Violation, @Nullable SourceLocation> violationLocator) {
 
@@ -43,7 +43,7 @@ public record RefusalPrinter(
             int count = new ConflictLines(tree.json(), out).print(e.conflicts(), conflictLocator);
             out.flush();
             throw new CommandFault(
-                    Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictAdvice, e);
+                    Text.count(count, "conflict", "conflicts") + "; nothing was committed. " + conflictRemedy, e);
         } catch (RuleViolationException e) {
             print(e.violations());
             throw new CommandFault(ViolationLines.refusal(e) + (e.remedy().isEmpty() ? "" : "; " + e.remedy()), e);

@@ -4,6 +4,7 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.value.NodeValues;
 import java.util.List;
+import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +51,7 @@ public final class RmCommand extends WriteCommand {
         if (where.isGiven() && (all || paths.size() > 1)) {
             throw usage("--where takes one pattern, without --all; repeat --where for each condition");
         }
-        return tree -> where.write(paths.stream().map(this::edit).toList(), tree.head(), terminal(), this::note);
+        return tree -> where.write(paths.stream().map(this::edit).toList(), tree.head(), terminal());
     }
 
     private Edit edit(String path) {
@@ -61,7 +62,7 @@ public final class RmCommand extends WriteCommand {
     }
 
     @Override
-    protected String conflictAdvice() {
-        return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictAdvice();
+    protected String conflictRemedy() {
+        return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictRemedy();
     }
 }

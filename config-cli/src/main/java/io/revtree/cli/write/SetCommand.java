@@ -17,7 +17,6 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
-import io.revtree.service.value.Assignments;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class SetCommand extends FieldsCommand {
 
     @Override
     Write write(Edit edit, TreeConnection tree) {
-        return where.write(List.of(edit), tree.head(), terminal(), this::note);
+        return where.write(List.of(edit), tree.head(), terminal());
     }
 
     /** Returns the node by which values are read: that of the path, or the first one that is selected. */
@@ -68,7 +67,7 @@ public final class SetCommand extends FieldsCommand {
         if (!where.isGiven()) {
             return new FoundNode(head.place(path).path().toString(), head.get(path, 0));
         }
-        where.noteInheritable(path, head, this::note);
+
         try (Stream<FoundNode> nodes = head.find(new Search(path, where.conditions(), null))) {
             return nodes.findFirst().orElseThrow(() -> Write.Bulk.noMatch(path, TreeState.isPartial(head.commit())));
         }
@@ -78,9 +77,6 @@ public final class SetCommand extends FieldsCommand {
     Edit edit(List<String> assignments, TreeConnection tree) {
         if (field != null) {
             throw usage("--field takes its value from --json, --yaml or stdin; leave out FIELD=VALUE");
-        }
-        if (assignments.stream().anyMatch(each -> each.endsWith("=null"))) {
-            noteNullTexts(assignments, tree.head());
         }
         return new Edit.Update(path, new Patch.Assigned(assignments));
     }
@@ -119,16 +115,8 @@ public final class SetCommand extends FieldsCommand {
         }
     }
 
-    /** Tells users who want to clear a text field with null that they have not. */
-    private void noteNullTexts(List<String> assignments, TreeState head) {
-        for (String text : Assignments.toSet(assignments, sample(head).message(), head.schema())
-                .nullTexts()) {
-            note(text + " gets the text \"null\"; to empty it, write " + text + "=");
-        }
-    }
-
     @Override
-    protected String conflictAdvice() {
-        return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictAdvice();
+    protected String conflictRemedy() {
+        return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictRemedy();
     }
 }

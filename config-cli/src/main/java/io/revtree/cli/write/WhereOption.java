@@ -1,7 +1,6 @@
 package io.revtree.cli.write;
 
 import io.revtree.InvalidPathException;
-import io.revtree.cli.read.EffectiveOption;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
@@ -11,7 +10,6 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.text.Text;
 import java.util.List;
-import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The option {@code --where}, with which the path of an edit is a pattern. */
@@ -27,8 +25,6 @@ final class WhereOption {
                     "Take PATH as a pattern, and change all nodes that meet this condition of find, in one commit. It can be repeated.")
     private List<String> conditions = List.of();
 
-    private boolean isNoted;
-
     List<String> conditions() {
         return conditions;
     }
@@ -37,18 +33,10 @@ final class WhereOption {
         return !conditions.isEmpty();
     }
 
-    /** Notes once that the conditions pass over inherited values, if they can. */
-    void noteInheritable(String pattern, TreeState head, Consumer<String> note) {
-        if (!isNoted) {
-            isNoted = true;
-            EffectiveOption.noteConditions(head.schema(), pattern, conditions, note);
-        }
-    }
-
     /** Returns the write of edits, or with the option that of one edit of many nodes. */
-    Write write(List<Edit> edits, TreeState head, Terminal terminal, Consumer<String> note) {
+    Write write(List<Edit> edits, TreeState head, Terminal terminal) {
         if (isGiven()) {
-            noteInheritable(edits.get(0).path(), head, note);
+
             return new Write.Bulk(
                     edits.get(0),
                     conditions,

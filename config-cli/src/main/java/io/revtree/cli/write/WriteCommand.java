@@ -6,6 +6,7 @@ import io.revtree.service.NodeSelection;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Text;
 
@@ -20,8 +21,8 @@ abstract class WriteCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             commit(tree, out, () -> {
                 Write write = request.in(tree);
-                announce(tree, write, options);
-                Outcome outcome = tree.head().write(write, options);
+
+                Outcome outcome = tree.head().write(write, options.readFrom(input(tree)));
                 NodeSelection selection = outcome.selection();
                 if (selection != null) {
                     note(Text.count(selection.nodes(), "node matches", "nodes match")
@@ -48,8 +49,10 @@ abstract class WriteCommand extends CommitCommand {
         return options(typed(), Choices.NONE, false);
     }
 
-    /** Tells the user what the write is going to cause. */
-    void announce(TreeConnection tree, Write write, WriteOptions options) {}
+    /** Returns the facts about the texts that the command has read. */
+    WriteInput input(TreeConnection tree) {
+        return WriteInput.NONE;
+    }
 
     /** Tells the user about an effect of the write that the arguments do not show. */
     void explain(Outcome outcome) {}

@@ -85,6 +85,7 @@ class MarkdownPlanTest {
                                 .toList(),
                         ChangeId.parse("0".repeat(64))),
                 List.of(),
+                List.of(),
                 out);
         out.flush();
         return bytes.toString(UTF_8);

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;
+import io.revtree.service.request.Advice;
 import io.revtree.service.request.Write;
-import io.revtree.service.reversal.Reversals;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
 import io.revtree.service.text.InputListener;
@@ -43,7 +44,9 @@ class ServedTablesTest {
 
     private static Outcome commit(TreeService service, TableImport table) {
         return service.head(null)
-                .write(new Write.Edits(table.edits(SILENT), List.of(), null), ServedSite.COMMIT.showing(0));
+                .write(
+                        new Write.Edits(table.edits(SILENT), List.of(), null),
+                        ServedSite.COMMIT.showing(0).readFrom(new WriteInput(true, List.of(), List.of())));
     }
 
     @Test
@@ -55,7 +58,7 @@ class ServedTablesTest {
 
         assertThat(table(site.remote, rows, "a").edits(SILENT)).isEmpty();
         TableImport changing = table(site.remote, rows, "b");
-        assertThat(changing.notes()).singleElement().asString().contains("at most 10000");
+
         assertThatThrownBy(() -> changing.edits(SILENT)).hasMessageContaining("a server takes 10000");
     }
 
@@ -65,7 +68,8 @@ class ServedTablesTest {
         site.assign("main", "/items/1", "text=b");
         TableImport old = table(site.remote, 2, "a");
 
-        assertThat(Reversals.ofImport(site.remote, site.remote.head(null), commit(site.remote, old), old::decides))
+        assertThat(commit(site.remote, old).advice())
+                .map(Advice::text)
                 .singleElement()
                 .asString()
                 .contains("by anna at /items/1 text");

@@ -198,19 +198,35 @@ public interface Bridge {
     @Nullable
     Ledger ledgerForAgents(ConfigRoot root, String name);
 
-    /** The count of the targets that a previewed commit would make due. */
-    interface ReachCounter {
+    /** A commit as a preview has drafted it. */
+    interface PreviewedCommit {
 
-        /** Returns the previewed change, for {@link #forEachHeir}; null if neither schema has inheritance. */
-        @Nullable
+        /** Returns whether its schema or that of the head has inheritance. */
+        boolean inherits();
+
+        /** Returns its change. */
         ConfigDiff diff();
+
+        /** Returns the state that it would leave. Only the nodes and the schema are valid, since the state has no commit yet. */
+        ConfigSnapshot after();
 
         /** Returns the reach for each reconciler of the branch, given the nodes and the moves that the caller sees. */
         List<Reach> count(Region readable, Map<String, String> moves);
     }
 
-    /** Returns options by which each preview without conflicts passes on its counter. Only a count reads the records of reconcilers. */
-    CommitOptions countingReach(ConfigRoot root, Consumer<ReachCounter> previewed);
+    /** Returns options by which each preview without conflicts passes on its commit. Only a count reads the records of reconcilers. */
+    CommitOptions observingPreviews(ConfigRoot root, Consumer<PreviewedCommit> previewed);
+
+    /** Returns what {@link PreviewedCommit#count} does for a commit that has landed on a branch. */
+    List<Reach> reach(ConfigRoot root, Region readable, String branch, CommitId commit, Map<String, String> moves);
+
+    /** Passes the path of each removed node to an action. Unlike {@link ConfigDiff#forEach}, this decodes no node. */
+    void forEachRemoval(ConfigDiff diff, Consumer<String> action);
+
+    /** Returns the first digits of a commit's id, as texts for people have it. */
+    static String shortId(CommitId id) {
+        return CommitObject.shortId(id.blob());
+    }
 
     /** Returns the largest groups of failures of each reconciler. */
     List<FailureGroup> failures(ConfigRoot root, Region readable);

@@ -122,8 +122,8 @@ final class CurrentAdapter implements LedgerAdapter {
     @Override
     public List<?> reach(
             ConfigRoot root, ConfigBranch branch, Region readable, Function<ConfigBranch, PreparedCommit> change) {
-        List<Bridge.ReachCounter> counters = new ArrayList<>();
-        ConfigPreview preview = change.apply(branch.with(Bridge.CORE.countingReach(root, counters::add)))
+        List<Bridge.PreviewedCommit> counters = new ArrayList<>();
+        ConfigPreview preview = change.apply(branch.with(Bridge.CORE.observingPreviews(root, counters::add)))
                 .preview();
         return counters.isEmpty() ? List.of() : counters.get(0).count(readable, preview.moves());
     }

@@ -11,10 +11,13 @@ import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
+import io.revtree.server.message.RecordMessages;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.server.transport.Refusal;
 import io.revtree.service.Outcome;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.RequestException;
+import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.Fault;
 import io.revtree.v1.TreeProtos.SchemaChange;
@@ -131,6 +134,15 @@ final class GrpcFaults {
                                     .setMessage(beginning(whole.getMessage()))
                                     .clearValue()
                                     .build()));
+        } else if (fault instanceof AdviceException stopped) {
+            details.addAllAdvice(first(
+                    stopped.advice().stream()
+                            .map(each -> RecordMessages.filled(TreeProtos.Advice.newBuilder(), each)
+                                    .build()),
+                    whole -> whole.toBuilder()
+                            .setPlace(beginning(whole.getPlace()))
+                            .setText(beginning(whole.getText()))
+                            .build()));
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             CommitResult present = TreeMessages.result(Outcome.previewed(unexpected.preview(), PRESENT_CHANGES_MAX));
             List<SchemaChange> ofSchema = first(

@@ -14,6 +14,7 @@ import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.json.FaultReason;
 import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.RequestException;
 import java.io.IOException;
 import org.eclipse.jetty.http.HttpStatus;
@@ -92,6 +93,8 @@ public final class Problem {
             if (!refused.remedy().isEmpty()) {
                 out.name("remedy").value(refused.remedy());
             }
+        } else if (fault instanceof AdviceException stopped) {
+            json.member(out, "advice", stopped.advice());
         } else if (fault instanceof UnexpectedChangeException unexpected) {
             ConfigPreview now = unexpected.preview();
             json.member(out, "change_id", now.changeId());

@@ -27,7 +27,7 @@ public final class CommitsResource {
     /** Makes one commit of the edits in the body. */
     public static Reply commit(HttpCall call) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
-        body.refuseOthers("message", "base", "require", "edits", "decisions");
+        body.refuseOthers("message", "base", "require", "edits", "decisions", "input");
         WriteCall write = new WriteCall(call).deciding(body);
         JsonEdits reader = new JsonEdits(call.tree().codecFor(call.head()), call.head());
         Write edits = reader.read(body);
@@ -80,18 +80,22 @@ public final class CommitsResource {
 
     private static Reply applying(HttpCall call, WriteCall write, boolean isPlan) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
-        body.refuseOthers("name", "patterns", "exported", "exported_patterns", "files", "message", "decisions");
+        body.refuseOthers(
+                "name", "patterns", "exported", "exported_patterns", "files", "message", "decisions", "input");
         Preconditions.refuse(call, "give expect, the change_id of the plan");
         ApplyOptions how = RecordType.create(ApplyOptions.class, call.parameters()::value);
         Folder folder = FolderJson.read(body, call.tree().codecFor(call.head()), call.head());
-        return write.deciding(body).answer((head, options) -> {
-            FolderOutcome applied = isPlan
-                    ? head.plan(folder, how, options, compared -> {})
-                    : head.apply(folder, how, options, compared -> {});
-            Reply reply = Reply.json(out -> call.json().value(out, FolderAnswer.of(applied, options.changesMax())));
-            Commit commit = applied.outcome().commit();
-            return commit == null ? reply : reply.showing(commit);
-        });
+        return write.deciding(body)
+                .readFrom(FolderJson.sources(body, folder, call.head().schema()))
+                .answer((head, options) -> {
+                    FolderOutcome applied = isPlan
+                            ? head.plan(folder, how, options, compared -> {})
+                            : head.apply(folder, how, options, compared -> {});
+                    Reply reply =
+                            Reply.json(out -> call.json().value(out, FolderAnswer.of(applied, options.changesMax())));
+                    Commit commit = applied.outcome().commit();
+                    return commit == null ? reply : reply.showing(commit);
+                });
     }
 
     private static String revision(HttpCall call) {
@@ -108,7 +112,7 @@ public final class CommitsResource {
     private static WriteCall deciding(HttpCall call) {
         JsonPart body = JsonBody.readIfJson(call);
         if (body != null) {
-            body.refuseOthers("message", "decisions");
+            body.refuseOthers("message", "decisions", "input");
         }
         return new WriteCall(call).deciding(body);
     }

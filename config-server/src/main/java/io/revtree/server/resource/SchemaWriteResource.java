@@ -30,7 +30,8 @@ final class SchemaWriteResource {
 
     static Reply reply(HttpCall call) {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
-        body.refuseOthers("files", "root", "replaces_key", "migration", "edits", "base", "message", "decisions");
+        body.refuseOthers(
+                "files", "root", "replaces_key", "migration", "edits", "base", "message", "decisions", "input");
         Preconditions.refuse(call, "give expect, the change_id of a dry run");
         return new WriteCall(call).deciding(body).answer((head, options) -> {
             JsonPart files = body.member("files");

@@ -9,14 +9,16 @@ import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Problem;
 import io.revtree.server.http.Reply;
-import io.revtree.service.EmptyListWarnings;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.bind.RecordType;
+import io.revtree.service.json.InputJson;
 import io.revtree.service.operation.WriteParameters;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.Summary;
@@ -32,7 +34,7 @@ final class WriteCall {
     private @Nullable String message;
     private List<Choices.Decision> decisions = List.of();
     private boolean isAlwaysDryRun;
-    private List<SourceMap> sources = List.of();
+    private WriteInput input = WriteInput.NONE;
 
     WriteCall(HttpCall call) {
         this.call = call;
@@ -42,7 +44,7 @@ final class WriteCall {
     /**
      * Reads how the caller decides conflicts, for writes that can have some.
      *
-     * @param body has the members {@code message} and {@code decisions}, which can be too long for a URL
+     * @param body has the members {@code message}, {@code decisions} and {@code input}, which can be too long for a URL
      */
     WriteCall deciding(@Nullable JsonPart body) {
         JsonPart text = body == null ? null : body.member("message");
@@ -52,6 +54,7 @@ final class WriteCall {
             }
             message = text.text();
         }
+        input = body == null ? input : InputJson.read(body);
         JsonPart decided = body == null ? null : body.member("decisions");
         if (decided != null) {
             decisions = decided.items().stream().map(WriteCall::decision).toList();
@@ -75,7 +78,7 @@ final class WriteCall {
 
     /** Takes the texts from which the nodes of the write were read. */
     WriteCall readFrom(List<SourceMap> texts) {
-        sources = texts;
+        input = input.with(EmptyLists.inTexts(texts.stream(), call.head().schema()));
         return this;
     }
 
@@ -101,7 +104,7 @@ final class WriteCall {
             if (isSummarized) {
                 return summarized(head, write, options);
             }
-            Outcome outcome = write(head, write, options);
+            Outcome outcome = head.write(write, options);
             Reply reply = Reply.object(out -> call.json().members(out, outcome));
             Commit commit = outcome.commit();
             // A proposal has created nothing on the branch yet.
@@ -111,16 +114,11 @@ final class WriteCall {
         });
     }
 
-    private Outcome write(TreeHead head, Write write, WriteOptions options) {
-        return EmptyListWarnings.ofTexts(sources.stream(), head.write(write, options), call.tree(), head);
-    }
-
     private Reply summarized(TreeHead head, Write write, WriteOptions options) {
         if (!options.isDryRun()) {
             throw HttpFault.badRequest("summary describes a change before it is made; give dry_run too");
         }
-        Outcome outcome =
-                write(head, write, options.showing(Math.max(options.changesMax(), ChangeSummary.CHANGES_MAX)));
+        Outcome outcome = head.write(write, options.showing(Math.max(options.changesMax(), ChangeSummary.CHANGES_MAX)));
         FirstChanges changes = outcome.changes();
         ChangeSummary summary = ChangeSummary.of(call.tree(), changes);
         return Reply.object(out -> {
@@ -134,8 +132,9 @@ final class WriteCall {
     /** Reads and checks the options, and passes them to a function that writes and answers. */
     Reply answer(BiFunction<TreeHead, WriteOptions, Reply> write) {
         Parameters parameters = call.parameters();
-        WriteOptions options =
-                RecordType.create(WriteParameters.class, parameters::value).options(message, decisions, isAlwaysDryRun);
+        WriteOptions options = RecordType.create(WriteParameters.class, parameters::value)
+                .options(message, decisions, isAlwaysDryRun)
+                .readFrom(input);
         call.caller().requireRoleFor(options);
         TreeHead head = call.head();
         parameters.refuseOthers();

@@ -25,6 +25,7 @@ import io.revtree.service.bind.NextPage;
 import io.revtree.service.bind.RecordType;
 import io.revtree.service.json.OriginJson;
 import io.revtree.service.json.TreeJson;
+import io.revtree.service.request.Advice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -268,6 +269,14 @@ record Answers(ReceivedSchemas schemas) {
     /** Returns the number of changes to ask for. The refusal of an unexpected change has all that the commit would change. */
     static int changesToAsk(@Nullable ChangeId expect, int changesMax) {
         return expect == null ? changesMax : Integer.MAX_VALUE;
+    }
+
+    /** Returns an outcome with the advice that scripts parse, which a server of 0.5 does not send. */
+    static Outcome withReliance(Outcome outcome) {
+        return outcome.advice().isEmpty()
+                ? outcome.advising(
+                        outcome.reliesOn().stream().map(Advice::relyingOn).toList())
+                : outcome;
     }
 
     /** Returns an outcome with at most so many of its changes. */

@@ -11,6 +11,8 @@ import io.revtree.TransactionId;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
 import io.revtree.service.json.FaultReason;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.RequestException;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
@@ -87,6 +89,13 @@ record Refusals(String server, Answers answers) {
             return RequestException.unfit(server + " reverts only one commit at a time, and has committed nothing;"
                     + " upgrade the server, or revert the commits one by one, the newest first");
         }
+        if (status == 400
+                && detail.contains("fail_on")
+                && !request.parameter("fail_on").isEmpty()) {
+            return RequestException.unfit(
+                    server + " gives no advice to fail on, and has committed nothing; upgrade the server to 0.6,"
+                            + " or leave out --fail-on and REVTREE_FAIL_ON");
+        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);
@@ -134,6 +143,7 @@ record Refusals(String server, Answers answers) {
                         answers.violations(problem),
                         Answers.number(problem, "violation_count"),
                         Objects.requireNonNullElse(Answers.textOrNull(problem, "remedy"), ""));
+            case ADVICE -> new AdviceException(answers.readAll(Advice.class, problem, "advice"));
             case UNEXPECTED_CHANGE ->
                 new UnexpectedChangeException(ChangeId.parse(request.parameter("expect")), answers.preview(problem));
             default -> reason.exception(Answers.textOrNull(problem, "path"), Answers.text(problem, "detail"));

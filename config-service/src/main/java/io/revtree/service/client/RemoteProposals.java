@@ -14,9 +14,11 @@ import io.revtree.service.operation.ProposalOperations.LandProposal;
 import io.revtree.service.operation.ProposalOperations.ListProposals;
 import io.revtree.service.operation.ProposalOperations.Propose;
 import io.revtree.service.operation.ProposalOperations.RejectProposal;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.RequestException;
 import io.revtree.status.Deadline;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The proposals of a server's tree. The caller is the token's owner. Thread-safe. */
@@ -68,9 +70,11 @@ record RemoteProposals(Connection connection) implements Proposals {
     }
 
     @Override
-    public Outcome land(long id, @Nullable ChangeId expect, int changesMax) {
+    public Outcome land(long id, @Nullable ChangeId expect, Set<AdviceCode> failOn, int changesMax) {
         int asked = Answers.changesToAsk(expect, changesMax);
-        return Answers.shortened(connection.call(new LandProposal(id, expect, asked)), changesMax);
+        return Answers.shortened(
+                Answers.withReliance(connection.call(new LandProposal(id, expect, asked, AdviceCode.names(failOn)))),
+                changesMax);
     }
 
     private static Review shortened(Review review, int changesMax) {

@@ -18,6 +18,7 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.request.WriteOptions;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -123,6 +124,9 @@ record WriteRequests(JsonCodec codec) {
                 }
             }
             out.endArray();
+            if (!options.input().equals(WriteInput.NONE)) {
+                TreeJson.PLAIN.member(out, "input", options.input());
+            }
             further.write(out);
             out.endObject();
         } catch (IOException e) {

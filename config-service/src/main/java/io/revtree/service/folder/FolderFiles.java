@@ -10,6 +10,7 @@ import io.revtree.Violation;
 import io.revtree.folder.Folder;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.Layout.NodeFile;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputListener;
@@ -149,9 +150,9 @@ public final class FolderFiles {
         return files;
     }
 
-    /** Returns a warning if the nodes have values otherwise than the files. */
-    public List<String> alteredValues() {
-        return parser.altered.warnings();
+    /** Returns the facts about the files that their nodes do not show. */
+    public WriteInput input(Schema schema) {
+        return parser.findings.ofFiles(sources(), schema);
     }
 
     /** Returns the maps of all files, each of which is made when the stream reaches it. */

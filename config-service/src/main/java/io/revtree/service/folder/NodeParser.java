@@ -18,10 +18,10 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.folder.Layout.NodeFile;
-import io.revtree.service.text.AlteredValues;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.MapFile;
 import io.revtree.service.value.NodeValues;
@@ -41,7 +41,7 @@ final class NodeParser {
     /** The member by which a JSON file names its schema for an editor. */
     static final String EDITOR_SCHEMA = "$schema";
 
-    final AlteredValues altered = new AlteredValues();
+    final InputFindings findings = new InputFindings();
 
     private final Schema schema;
     private final FilePatterns patterns;
@@ -54,9 +54,7 @@ final class NodeParser {
         this.schema = layout.schema;
         this.patterns = layout.patterns;
         this.folder = folder;
-        this.codec = new JsonCodec(schema.root(), schema.anyTypes())
-                .withSecrets(type -> secrets)
-                .noting(altered);
+        this.codec = findings.watching(new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets));
         this.hasSecrets = !secrets.isEmpty();
     }
 

@@ -26,6 +26,7 @@ import io.revtree.ShiftedElementException;
 import io.revtree.TypeMismatchException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnreadableTreeException;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.RequestException;
 import java.util.Arrays;
 import java.util.function.BiFunction;
@@ -80,6 +81,7 @@ public enum FaultReason {
     CONFLICTS(MergeConflictException.class),
     SHIFTED_ELEMENT(ShiftedElementException.class),
     VIOLATIONS(RuleViolationException.class),
+    ADVICE(AdviceException.class),
     UNEXPECTED_CHANGE(UnexpectedChangeException.class);
 
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state

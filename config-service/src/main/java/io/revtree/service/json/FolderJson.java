@@ -6,15 +6,18 @@ import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
+import io.revtree.Schema;
 import io.revtree.folder.Folder;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
+import io.revtree.service.value.SourceMap;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The JSON of a folder, as requests and saved plans have it. */
 public final class FolderJson {
@@ -83,5 +86,21 @@ public final class FolderJson {
                 exportedPatterns == null
                         ? patterns
                         : exportedPatterns.items().stream().map(JsonPart::text).toList());
+    }
+
+    /** Returns the texts of the files that {@link #read} has read, if the tree has inheritance. */
+    public static List<SourceMap> sources(JsonPart object, Folder folder, Schema schema) {
+        return schema.layers().isEmpty()
+                ? List.of()
+                : object.required("files").items().stream()
+                        .map(file -> {
+                            String path = file.required("path").text();
+                            return new SourceMap.Source("the body", file.required("value"), schema)
+                                    .ofNode(
+                                            ConfigPath.parse(path),
+                                            Objects.requireNonNull(
+                                                    folder.files().get(path)));
+                        })
+                        .toList();
     }
 }

@@ -17,6 +17,7 @@ import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.TreeService;
 import io.revtree.service.bind.Bind;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.Summary;
@@ -181,15 +182,17 @@ public interface ProposalOperations {
      *
      * @param expect the id of the only change that may land; by default any that has its approvals. For another change, the answer is 409
      *     with that change
+     * @param failOn the codes of advice that refuse the landing
      */
     @Served(rpc = "LandProposal", method = "POST", path = "/v1/proposals/{id}/land", role = WRITE)
     record LandProposal(
             @Bind(REQUIRED) long id,
             @Nullable ChangeId expect,
-            @Bind(CHANGE_LIMIT) int changes) implements Operation<Outcome> {
+            @Bind(CHANGE_LIMIT) int changes,
+            List<String> failOn) implements Operation<Outcome> {
         @Override
         public Outcome run(Context call) {
-            return call.tree().proposals().land(id, expect, changes);
+            return call.tree().proposals().land(id, expect, AdviceCode.parse(failOn), changes);
         }
 
         @Override

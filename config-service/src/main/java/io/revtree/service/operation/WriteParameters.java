@@ -5,8 +5,10 @@ import static io.revtree.service.bind.Adapter.NO_PROTO;
 
 import io.revtree.ChangeId;
 import io.revtree.service.bind.Bind;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
+import io.revtree.service.request.WriteInput;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.Deadline;
 import java.time.Duration;
@@ -29,7 +31,8 @@ public record WriteParameters(
         @Nullable Duration confirmWithin,
         @Nullable String confirmWhenApplied,
         boolean propose,
-        boolean override) {
+        boolean override,
+        List<String> failOn) {
 
     /** Returns the parameters of a client. They lack the message and the decisions, which can be too long for a URL. */
     public static WriteParameters of(String branch, WriteOptions options, int changes) {
@@ -50,7 +53,8 @@ public record WriteParameters(
                 deadline == null ? null : deadline.within(),
                 deadline == null ? null : deadline.reconciler(),
                 options.passage() == Passage.PROPOSAL,
-                options.passage() == Passage.OVERRIDE);
+                options.passage() == Passage.OVERRIDE,
+                AdviceCode.names(options.failOn()));
     }
 
     /**
@@ -71,6 +75,8 @@ public record WriteParameters(
                 ignoreRules,
                 keepViolations,
                 WriteOptions.deadlineOf(confirmWithin, confirmWhenApplied),
-                Passage.of(override, propose));
+                Passage.of(override, propose),
+                AdviceCode.parse(failOn),
+                WriteInput.NONE);
     }
 }

@@ -70,6 +70,9 @@ public final class RequestException extends ConfigException {
 
     /** Returns the kind of any fault that the service throws. Front ends call this instead of {@link FaultKind#of}. */
     public static FaultKind kindOf(Throwable fault) {
+        if (fault instanceof AdviceException) {
+            return FaultKind.REFUSED;
+        }
         return fault instanceof RequestException refused ? refused.reason.kind : FaultKind.of(fault);
     }
 

@@ -3,6 +3,7 @@ package io.revtree.service.request;
 import io.revtree.ChangeId;
 import io.revtree.status.Deadline;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepsViolations whether changed rules are accepted although the data violates them. A server allows this to admins only
  * @param deadline when the commit is taken back unless it is confirmed; null for never
  * @param passage the way to protected paths
+ * @param failOn the advice that refuses the commit. A dry run returns it like any other
+ * @param input the facts about the texts of the write, for its advice
  */
 public record WriteOptions(
         @Nullable String message,
@@ -30,7 +33,9 @@ public record WriteOptions(
         boolean ignoresRules,
         boolean keepsViolations,
         @Nullable Deadline deadline,
-        Passage passage) {
+        Passage passage,
+        Set<AdviceCode> failOn,
+        WriteInput input) {
 
     /**
      * Creates the options of a write that the rules of the tree bind.
@@ -49,7 +54,19 @@ public record WriteOptions(
             Choices choices,
             int changesMax,
             @Nullable String result) {
-        this(message, isDryRun, expect, choices, changesMax, result, false, false, null, Passage.DIRECT);
+        this(
+                message,
+                isDryRun,
+                expect,
+                choices,
+                changesMax,
+                result,
+                false,
+                false,
+                null,
+                Passage.DIRECT,
+                Set.of(),
+                WriteInput.NONE);
     }
 
     /** Returns the options of a dry run whose outcome shows at most so many changes. */
@@ -66,7 +83,18 @@ public record WriteOptions(
      */
     public WriteOptions waiving(boolean ignoring, boolean keeping) {
         return new WriteOptions(
-                message, isDryRun, expect, choices, changesMax, result, ignoring, keeping, deadline, passage);
+                message,
+                isDryRun,
+                expect,
+                choices,
+                changesMax,
+                result,
+                ignoring,
+                keeping,
+                deadline,
+                passage,
+                failOn,
+                input);
     }
 
     /**
@@ -77,13 +105,35 @@ public record WriteOptions(
      */
     public WriteOptions confirming(@Nullable Deadline within) {
         return new WriteOptions(
-                message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, within, passage);
+                message,
+                isDryRun,
+                expect,
+                choices,
+                changesMax,
+                result,
+                ignoresRules,
+                keepsViolations,
+                within,
+                passage,
+                failOn,
+                input);
     }
 
     /** Returns these options with another way to protected paths. */
     public WriteOptions by(Passage way) {
         return new WriteOptions(
-                message, isDryRun, expect, choices, changesMax, result, ignoresRules, keepsViolations, deadline, way);
+                message,
+                isDryRun,
+                expect,
+                choices,
+                changesMax,
+                result,
+                ignoresRules,
+                keepsViolations,
+                deadline,
+                way,
+                failOn,
+                input);
     }
 
     /**
@@ -103,13 +153,77 @@ public record WriteOptions(
                 ignoresRules,
                 keepsViolations,
                 deadline,
-                passage);
+                passage,
+                failOn,
+                input);
     }
 
     /** Returns these options for an outcome with at most so many changes. */
     public WriteOptions showing(int max) {
         return new WriteOptions(
-                message, isDryRun, expect, choices, max, result, ignoresRules, keepsViolations, deadline, passage);
+                message,
+                isDryRun,
+                expect,
+                choices,
+                max,
+                result,
+                ignoresRules,
+                keepsViolations,
+                deadline,
+                passage,
+                failOn,
+                input);
+    }
+
+    /** Returns these options for a dry run of the same write. */
+    public WriteOptions previewing() {
+        return new WriteOptions(
+                message,
+                true,
+                expect,
+                choices,
+                changesMax,
+                result,
+                ignoresRules,
+                keepsViolations,
+                deadline,
+                passage,
+                failOn,
+                input);
+    }
+
+    /** Returns these options with the advice that refuses the commit. */
+    public WriteOptions failingOn(Set<AdviceCode> codes) {
+        return new WriteOptions(
+                message,
+                isDryRun,
+                expect,
+                choices,
+                changesMax,
+                result,
+                ignoresRules,
+                keepsViolations,
+                deadline,
+                passage,
+                codes,
+                input);
+    }
+
+    /** Returns these options with the facts about the texts of the write. */
+    public WriteOptions readFrom(WriteInput texts) {
+        return new WriteOptions(
+                message,
+                isDryRun,
+                expect,
+                choices,
+                changesMax,
+                result,
+                ignoresRules,
+                keepsViolations,
+                deadline,
+                passage,
+                failOn,
+                texts);
     }
 
     /**

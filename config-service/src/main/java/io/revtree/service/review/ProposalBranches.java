@@ -2,7 +2,6 @@ package io.revtree.service.review;
 
 import io.revtree.CommitGuard;
 import io.revtree.CommitOptions;
-import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -28,7 +27,7 @@ public final class ProposalBranches {
 
     /** Refuses to delete a branch, unless the caller may reject each of its open proposals. */
     public static void checkDeletion(ConfigRoot root, CommitOptions options, Permit permit, String branch) {
-        for (ProposalView view : ofOthers(root, permit, branch)) {
+        for (ProposalView view : viewsOfOthers(root, permit, branch)) {
             if (!new TrialMerge(root, options, new ReadFilter(root, permit), view).mayReject()) {
                 throw RequestException.forbidden(permit.caller().name() + " may not delete branch '" + branch
                         + "' while proposal " + view.entry().getId()
@@ -37,24 +36,17 @@ public final class ProposalBranches {
         }
     }
 
-    /** Returns the warnings of a commit to a branch that others have proposed. The served branch is everybody's, and has none. */
-    public static List<String> warnings(ConfigRoot root, Permit permit, String branch) {
-        try {
-            return branch.equals(root.name())
-                    ? List.of()
-                    : ofOthers(root, ProposalOpener.named(root, permit), branch).stream()
-                            .map(
-                                    view -> "branch '" + branch + "' is under review in proposal "
-                                            + view.entry().getId()
-                                            + " of somebody else, and a further change voids its approvals; use a branch of your own for other work")
-                            .toList();
-        } catch (ConfigException e) {
-            return List.of(); // damaged proposals stop no commit
-        }
+    /** Returns the ids of the open proposals that others have made of a branch. The served branch is everybody's, and has none. */
+    public static List<Long> ofOthers(ConfigRoot root, Permit permit, String branch) {
+        return branch.equals(root.name())
+                ? List.of()
+                : viewsOfOthers(root, ProposalOpener.named(root, permit), branch).stream()
+                        .map(view -> view.entry().getId())
+                        .toList();
     }
 
     /** Returns the open proposals of a branch that the caller has not made. */
-    private static List<ProposalView> ofOthers(ConfigRoot root, Permit permit, String branch) {
+    private static List<ProposalView> viewsOfOthers(ConfigRoot root, Permit permit, String branch) {
         return root.proposalRecords().list().stream()
                 .filter(entry -> entry.getState() == Entry.State.OPEN
                         && entry.getBranch().equals(branch)

@@ -21,6 +21,7 @@ import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteGuard;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
@@ -118,7 +119,9 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 into,
                 plain(options, true, Integer.MAX_VALUE)
                         .confirming(options.deadline())
-                        .by(Passage.PROPOSAL));
+                        .by(Passage.PROPOSAL)
+                        .failingOn(options.failOn())
+                        .readFrom(options.input()));
         if (expected != null && preview.conflicts().isEmpty() && !expected.equals(preview.changeId())) {
             throw new UnexpectedChangeException(
                     expected,
@@ -131,13 +134,17 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                             preview.changes().schema(),
                             preview.changes().moves()));
         }
+        AdviceException.throwIfAny(preview.advice(), options.failOn());
         Entry same = withSameChange(entry.build(), preview);
         if (same != null) {
-            return Outcome.UNCHANGED.of(shown(same));
+            return Outcome.UNCHANGED.advisedAs(preview).of(shown(same));
         }
         ProposalRecords records = root.proposalRecords();
-        Entry draft = records.add(entry.setBase(start.toString()).build());
-        Outcome outcome = commit(draft, plain(options, false, options.changesMax()), write);
+        Entry draft = records.add(entry.setBase(start.toString())
+                .addAllAdvice(StoredProposals.kept(preview.advice()))
+                .build());
+        Outcome outcome = commit(draft, plain(options, false, options.changesMax()), write)
+                .advisedAs(preview);
         Commit commit = outcome.commit();
         if (commit == null) {
             records.discard(draft, true);

@@ -12,6 +12,10 @@ import io.revtree.service.Review;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
 import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.WriteInput;
+import io.revtree.service.request.WriteOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +64,17 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
     boolean isAllReadable() {
         ConfigDiff whole = diff.whole();
         return permit.readsAll() || (whole != null && whole.firstChange(Region.ALL, permit.readable()) == null);
+    }
+
+    /** Returns the options of the merge, for its advice. The advice that the proposer got counts while the branch has no further commit. */
+    WriteOptions mergeOptions(int changesMax) {
+        boolean isAsProposed = entry.getHead().equals(StoredProposals.text(diff.head()));
+        List<Advice> advice = isAsProposed && entry.getAdviceCount() > 0 && isAllReadable()
+                ? StoredProposals.advice(entry)
+                : List.of();
+        return new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
+                .confirming(StoredProposals.deadline(entry))
+                .readFrom(new WriteInput(false, List.of(), advice));
     }
 
     /** Returns the proposal with only the status that its record has. */

@@ -19,8 +19,10 @@ import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
 import io.revtree.service.Review;
 import io.revtree.service.access.Permit;
+import io.revtree.service.filter.PreviewProbe;
 import io.revtree.service.filter.ReadFilter;
-import io.revtree.service.request.Choices;
+import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.Deadline;
@@ -30,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +50,12 @@ public final class RootProposals implements Proposals {
 
     private static final Logger LOG = LoggerFactory.getLogger(RootProposals.class);
 
-    /** The last step of every write, which submits a commit and describes it to the caller. */
-    @FunctionalInterface
-    public interface Submitter {
-        /** Submits the merge of a commit to a branch. */
+    /** The steps that the merge of a proposal shares with every other write. */
+    public interface Merger {
+        /** Returns the dry run of the merge of a commit to a branch with its reach, its heirs and its advice. */
+        Outcome advise(String branch, CommitId merged, Outcome preview, PreviewProbe probe, WriteOptions options);
+
+        /** Submits that merge, and describes it to the caller. */
         Outcome submit(String branch, CommitId merged, PreparedCommit merge, WriteOptions options);
     }
 
@@ -58,16 +63,16 @@ public final class RootProposals implements Proposals {
     private final CommitOptions options;
     private final ReadFilter filter;
     private final Permit permit;
-    private final Submitter submitter;
+    private final Merger merger;
     private final ProposalRecords records;
 
     /** @param options the options of the caller's commits */
-    public RootProposals(ConfigRoot root, CommitOptions options, Permit permit, Submitter submitter) {
+    public RootProposals(ConfigRoot root, CommitOptions options, Permit permit, Merger merger) {
         this.root = root;
         this.options = options;
         this.permit = ProposalOpener.named(root, permit);
         this.filter = new ReadFilter(root, this.permit);
-        this.submitter = submitter;
+        this.merger = merger;
         this.records = root.proposalRecords();
     }
 
@@ -136,7 +141,7 @@ public final class RootProposals implements Proposals {
     public Review review(long id, int changesMax) {
         ProposalView view = view(id);
         return view.entry().getState() == Entry.State.OPEN
-                ? trial(view).review(changesMax)
+                ? trial(view).review(merger, changesMax)
                 : view.endedReview(root, filter, statusOfEnded(view.entry()), changesMax);
     }
 
@@ -157,7 +162,7 @@ public final class RootProposals implements Proposals {
         checkOpen(approved);
         audit("approval", view.entry(), Map.of("change", expect.toString()));
         trial.approved(approved);
-        return trial.review(changesMax);
+        return trial.review(merger, changesMax);
     }
 
     @Override
@@ -201,13 +206,13 @@ public final class RootProposals implements Proposals {
     }
 
     @Override
-    public Outcome land(long id, @Nullable ChangeId expect, int changesMax) {
+    public Outcome land(long id, @Nullable ChangeId expect, Set<AdviceCode> failOn, int changesMax) {
         ProposalView view = view(id);
         if (view.entry().getState() != Entry.State.OPEN) {
             return landAgain(view, expect);
         }
         try {
-            return land(view, expect, changesMax);
+            return land(view, expect, failOn, changesMax);
         } catch (ConfigException e) {
             // A landing or a rejection that was faster explains any refusal.
             Entry now = records.find(id);
@@ -218,10 +223,13 @@ public final class RootProposals implements Proposals {
         }
     }
 
-    private Outcome land(ProposalView view, @Nullable ChangeId expect, int changesMax) {
+    private Outcome land(ProposalView view, @Nullable ChangeId expect, Set<AdviceCode> failOn, int changesMax) {
         Entry entry = view.entry();
         TrialMerge trial = trial(view);
         trial.checkLanding(expect);
+        if (!failOn.isEmpty()) {
+            AdviceException.throwIfAny(trial.advised(merger, failOn, 0).advice(), failOn);
+        }
         CommitId head = Objects.requireNonNull(view.diff().head());
         Landing facts = Landing.newBuilder()
                 .setHead(head.toString())
@@ -236,9 +244,8 @@ public final class RootProposals implements Proposals {
                         throw StoredProposals.conflict("proposal " + entry.getId() + " has just ended");
                     }
                 });
-        WriteOptions how = new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
-                .confirming(StoredProposals.deadline(entry));
-        Outcome outcome = trial.results().of(() -> submitter.submit(entry.getInto(), head, merge, how));
+        WriteOptions how = view.mergeOptions(changesMax);
+        Outcome outcome = trial.results().of(() -> merger.submit(entry.getInto(), head, merge, how));
         Commit commit = Objects.requireNonNull(outcome.commit(), "the expected change is not empty");
         audit(
                 "landing",

@@ -4,17 +4,32 @@ import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.proposal.ProposalProtos.InputAdvice;
 import io.revtree.proposal.ProposalRecords;
 import io.revtree.service.Review;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.RequestException;
 import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The conversions between the stored record of a proposal and the types of the service, and the refusals that its state causes. */
 final class StoredProposals {
+
+    private static final int ADVICE_MAX = 20;
+
+    /** The advice that only the request shows. Everybody who reads the whole change gets it, so its texts must name no other node. */
+    private static final Set<AdviceCode> OF_REQUEST = Set.of(
+            AdviceCode.REMOVES_NODES,
+            AdviceCode.EMPTIES_NODE,
+            AdviceCode.KEEPS_DRIFT,
+            AdviceCode.IGNORES_INHERITED,
+            AdviceCode.MIGRATION_STEP);
 
     private StoredProposals() {}
 
@@ -27,6 +42,25 @@ final class StoredProposals {
 
     static RequestException conflict(String message) {
         return new RequestException(RequestException.Reason.PROPOSAL_CONFLICT, message);
+    }
+
+    /** Returns the part of a write's advice that its proposal stores. */
+    static List<InputAdvice> kept(List<Advice> advice) {
+        return advice.stream()
+                .filter(each -> each.isAnyOf(AdviceCode.OF_READERS) || each.isAnyOf(OF_REQUEST))
+                .limit(ADVICE_MAX)
+                .map(each -> InputAdvice.newBuilder()
+                        .setCode(each.code())
+                        .setPlace(each.place())
+                        .setText(each.text())
+                        .build())
+                .toList();
+    }
+
+    static List<Advice> advice(Entry entry) {
+        return entry.getAdviceList().stream()
+                .map(each -> new Advice(each.getCode(), each.getPlace(), each.getText(), null))
+                .toList();
     }
 
     static Review.Approval approval(Approval given, @Nullable String whyVoid) {

@@ -22,10 +22,11 @@ import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.access.Permit;
-import io.revtree.service.filter.ReachProbe;
+import io.revtree.service.filter.PreviewProbe;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.filter.WriteResults;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.text.Text;
@@ -58,7 +59,7 @@ final class TrialMerge {
     private final ReadFilter filter;
     private final Permit permit;
     private final WriteResults results;
-    private final ReachProbe reach;
+    private final PreviewProbe probe;
     private final ProposedCommits commits;
 
     /** The change without the edits of hooks. If there is no merge, it is that of the branch. */
@@ -85,7 +86,7 @@ final class TrialMerge {
         this.filter = filter;
         this.permit = view.permit();
         this.view = view;
-        this.reach = new ReachProbe(root, filter);
+        this.probe = new PreviewProbe(root, filter);
         this.entry = view.entry();
         CommitId head = view.diff().head();
         Commit target = root.findBranch(entry.getInto());
@@ -125,7 +126,7 @@ final class TrialMerge {
     /** Previews the merge, and returns its obstacle. */
     private @Nullable ConfigException run(CommitId head, AtomicReference<CommitGuard.Change> seen) {
         try {
-            preview = results.of(() -> target(seen::set).with(reach.options()).previewMerge(head.toString()));
+            preview = results.of(() -> target(seen::set).with(probe.options()).previewMerge(head.toString()));
             if (!preview.conflicts().isEmpty()) {
                 return new MergeConflictException(results.conflicts(preview.conflicts()));
             }
@@ -287,15 +288,30 @@ final class TrialMerge {
         return approvers.missing() > 0 ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY;
     }
 
-    Review review(int changesMax) {
-        boolean hasMerged = preview.changeId() != null || !preview.conflicts().isEmpty();
+    /**
+     * Returns the dry run of the merge with its advice.
+     *
+     * @param failOn the codes of the advice that must not be missed
+     */
+    Outcome advised(RootProposals.Merger merger, Set<AdviceCode> failOn, int changesMax) {
+        CommitId head = view.diff().head();
+        return head == null
+                        || (preview.changeId() == null && preview.conflicts().isEmpty())
+                ? view.diff().preview(filter, changesMax)
+                : merger.advise(
+                        entry.getInto(),
+                        head,
+                        Outcome.previewed(shown(), changesMax),
+                        probe,
+                        view.mergeOptions(changesMax).previewing().failingOn(failOn));
+    }
+
+    Review review(RootProposals.Merger merger, int changesMax) {
         return new Review(
                 view.proposal(status()),
                 view.diff().head(),
                 base(),
-                hasMerged
-                        ? reach.addTo(Outcome.previewed(shown(), changesMax))
-                        : view.diff().preview(filter, changesMax),
+                advised(merger, Set.of(), changesMax),
                 change.firstChange(Region.ALL, permit.readable()) != null,
                 entry.getApprovalsList().stream()
                         .map(each -> StoredProposals.approval(each, approvers.whyVoid(each)))

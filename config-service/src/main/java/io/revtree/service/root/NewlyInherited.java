@@ -2,8 +2,8 @@ package io.revtree.service.root;
 
 import io.revtree.ConfigChange;
 import io.revtree.internal.bridge.Heritage;
-import io.revtree.service.LayerLookup;
 import io.revtree.service.TreeState;
+import io.revtree.service.advice.LayerLookup;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

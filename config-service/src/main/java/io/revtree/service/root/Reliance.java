@@ -10,18 +10,14 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.ConfigRoot;
-import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
 import io.revtree.FilePatterns;
 import io.revtree.folder.FolderReport;
-import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.service.LayerLookup;
 import io.revtree.service.Outcome;
-import io.revtree.service.TreeState;
+import io.revtree.service.advice.LayerLookup;
+import io.revtree.service.advice.WrittenChange;
 import io.revtree.service.filter.PermittedConfirmations;
-import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
@@ -47,54 +43,56 @@ import org.slf4j.LoggerFactory;
  * Finds the waiting commits that a write relies on. A write does not change a value that is in place already, so the rollback of the commit
  * that set the value takes it away from this writer too. The same holds for a value that the write lets a node inherit. For one write.
  *
- * @param before the head on which the write began
+ * @param head the state on which the write began
  */
-record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranch branch, ConfigSnapshot before) {
+record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChange written) {
     private static final Logger LOG = LoggerFactory.getLogger(Reliance.class);
 
     /** One value of a node, or with {@link FieldPath#NODE} the node's existence. */
     private record Value(String path, FieldPath field) {}
 
-    /** Returns the outcome of a write with the commits that it relies on. */
-    Outcome of(Outcome outcome, Write write, Function<Write.Edits, EditRun> editor) {
+    /** Returns the commits that a write relies on. */
+    List<DeadlineStatus> of(Write write) {
+        if (write instanceof Write.Bulk bulk) {
+            return ofEdits(() -> new BulkRun(bulk, head).editsOfHead());
+        }
         if (write instanceof Write.Edits edits) {
             // The commonest write needs no further call of the store.
-            boolean isOneValue = outcome.kind() == Outcome.Kind.COMMITTED
+            boolean isOneValue = (outcome.isCommitted() || !outcome.changes().isEmpty())
                     && edits.edits().size() == 1
                     && setsOneValue(edits.edits().get(0));
-            return isOneValue ? ofLayers(outcome) : ofEdits(outcome, edits::edits, editor);
+            return isOneValue ? ofLayers() : ofEdits(edits::edits);
         }
         if (write instanceof Write.Restore restore) {
-            return of(outcome, waiting -> value -> upwards(value.path).anyMatch(spelled(restore.path())::equals));
+            return of(waiting -> value -> upwards(value.path).anyMatch(spelled(restore.path())::equals));
         }
         if (write instanceof Write.Revert revert) {
-            return ofCommits(outcome, revert.revisions());
+            return ofCommits(revert.revisions());
         }
         if (write instanceof Write.CherryPick pick) {
-            return ofCommits(outcome, List.of(pick.revision()));
+            return ofCommits(List.of(pick.revision()));
         }
         if (write instanceof Write.Merge merge) {
-            return ofChange(
-                    outcome,
-                    () -> List.of(root.diff(
-                            root.mergeBase(
-                                            merge.revision(),
-                                            before.commit().id().toString())
-                                    .id()
-                                    .toString(),
-                            merge.revision())));
+            return ofChange(() -> List.of(head.root.diff(
+                    head.root
+                            .mergeBase(
+                                    merge.revision(),
+                                    head.snapshot.commit().id().toString())
+                            .id()
+                            .toString(),
+                    merge.revision())));
         }
-        return ofLayers(outcome); // an undo takes back the newest change, so none of its values is in place
+        return ofLayers(); // an undo reverses the newest change, so none of its values is in place
     }
 
-    /** Returns the outcome of a write that has changed all the own values that it asks for. */
-    private Outcome ofLayers(Outcome outcome) {
-        return before.schema().layers().isEmpty() ? outcome : of(outcome, waiting -> value -> false);
+    /** Returns those of a write that has changed all the own values that it asks for. */
+    private List<DeadlineStatus> ofLayers() {
+        return head.snapshot.schema().layers().isEmpty() ? List.of() : of(waiting -> value -> false);
     }
 
-    /** Returns the outcome of edits, which are asked for only if a commit waits. */
-    Outcome ofEdits(Outcome outcome, Supplier<List<Edit>> edits, Function<Write.Edits, EditRun> editor) {
-        return of(outcome, waiting -> {
+    /** Returns those of edits, which are asked for only if a commit waits. */
+    private List<DeadlineStatus> ofEdits(Supplier<List<Edit>> edits) {
+        return of(waiting -> {
             Map<String, List<Edit>> byPath =
                     edits.get().stream().collect(Collectors.groupingBy(edit -> spelled(edit.path())));
             IdentityHashMap<Edit, Predicate<Value>> tried = new IdentityHashMap<>();
@@ -105,7 +103,7 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
                                     && tried.computeIfAbsent(
                                                     edit,
                                                     unused -> setWithout(
-                                                            waiting, value.path, editor.apply(Write.Edits.of(edit))))
+                                                            waiting, value.path, head.editRun(Write.Edits.of(edit))))
                                             .test(value)
                             : edit instanceof Edit.PutChildren
                                     || (edit instanceof Edit.Put put
@@ -142,31 +140,31 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
         }
     }
 
-    private Outcome ofCommits(Outcome outcome, List<String> revisions) {
-        return ofChange(outcome, () -> revisions.stream().map(this::changeOf).toList());
+    private List<DeadlineStatus> ofCommits(List<String> revisions) {
+        return ofChange(() -> revisions.stream().map(this::changeOf).toList());
     }
 
     private ConfigDiff changeOf(String revision) {
         // The write may have moved the branch from which the revision counts.
         String fixed = revision.replaceFirst(
                 "^" + Pattern.quote(branch.name()) + "(?=~|$)",
-                before.commit().id().toString());
-        String id = root.at(fixed).commit().id().toString();
-        return root.diff(id + "~1", id);
+                head.snapshot.commit().id().toString());
+        String id = head.root.at(fixed).commit().id().toString();
+        return head.root.diff(id + "~1", id);
     }
 
-    /** Returns the outcome of a write that repeats changes. */
-    private Outcome ofChange(Outcome outcome, Supplier<List<ConfigDiff>> changes) {
-        return of(outcome, waiting -> {
+    /** Returns those of a write that repeats changes. */
+    private List<DeadlineStatus> ofChange(Supplier<List<ConfigDiff>> changes) {
+        return of(waiting -> {
             List<ConfigDiff> diffs = changes.get();
             return value -> diffs.stream().anyMatch(diff -> isIn(diff, value));
         });
     }
 
-    /** Returns the outcome of an apply, whose files have every value that they cover but for the drift. */
-    Outcome ofFolder(Outcome outcome, List<String> patterns, FolderReport report) {
-        return of(outcome, waiting -> {
-            FilePatterns files = FilePatterns.of(before.schema(), patterns);
+    /** Returns those of an apply, whose files have every value that they cover but for the drift. */
+    List<DeadlineStatus> ofFolder(List<String> patterns, FolderReport report) {
+        return of(waiting -> {
+            FilePatterns files = FilePatterns.of(head.snapshot.schema(), patterns);
             Set<String> withoutFile = Set.copyOf(report.removals());
             return among(report.drift())
                     .negate()
@@ -176,70 +174,55 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
     }
 
     /**
-     * Adds the commits to an outcome. A failure is only logged, unless the store has failed and the write can simply be repeated.
+     * Searches the waiting commits. A failure is only logged, unless the store has failed and the write can simply be repeated.
      *
      * @param asked returns, for the id of a waiting commit, which of its values the write asks for
      */
-    private Outcome of(Outcome outcome, Function<String, Predicate<Value>> asked) {
-        if (outcome.kind() == Outcome.Kind.PREVIEWED || (outcome.proposal() != null && outcome.commit() == null)) {
-            return outcome; // no commit at hand has the values of the write
-        }
-        Commit made = outcome.commit();
+    private List<DeadlineStatus> of(Function<String, Predicate<Value>> asked) {
         try {
-            return outcome.relyingOn(confirmations().unconfirmed().stream()
+            return confirmations().unconfirmed().stream()
                     .filter(waiting -> waiting.branch().equals(branch.name())
                             && waiting.state() != DeadlineStatus.State.CONFIRMING)
-                    .filter(waiting -> holdsAlone(
-                            waiting.commit().toString(),
-                            made == null ? branch.head().commit() : made,
-                            made != null,
-                            asked))
-                    .toList());
+                    .filter(waiting -> holdsAlone(waiting.commit().toString(), asked))
+                    .toList();
         } catch (ConfigException | StoreException e) {
-            if (made == null && e instanceof StoreException) {
+            if (!outcome.isCommitted() && e instanceof StoreException) {
                 throw e;
             }
             LOG.warn(
                     "A write to branch {} has succeeded, but the waiting commits cannot be read: {}",
                     branch.name(),
                     e.getMessage());
-            return outcome;
+            return List.of();
         }
     }
 
     /** Returns whether a commit has set an asked value that neither the write nor anybody else has changed since. */
-    private boolean holdsAlone(String waiting, Commit after, boolean isOwn, Function<String, Predicate<Value>> asked) {
-        long sequence = root.at(waiting).commit().sequence();
-        if (isOwn && sequence >= after.sequence()) {
+    private boolean holdsAlone(String waiting, Function<String, Predicate<Value>> asked) {
+        Commit before = written.before().commit();
+        if (head.root.at(waiting).commit().sequence() > before.sequence()) {
             return false;
         }
-        ConfigDiff since = root.diff(waiting, after.id().toString());
-        ConfigDiff written =
-                root.diff(after.id() + (isOwn ? "~1" : ""), after.id().toString());
-        Predicate<Value> isAsked = asked.apply(waiting).or(newlyInherited(after, written));
+        ConfigDiff since = head.root.diff(waiting, before.id().toString());
+        Predicate<Value> isAsked = asked.apply(waiting).or(newlyInherited());
         AtomicBoolean holds = new AtomicBoolean();
-        filter.diff(root.diff(waiting + "~1", waiting))
+        head.filter
+                .diff(head.root.diff(waiting + "~1", waiting))
                 .forEach(change -> holds.set(holds.get()
                         || values(change)
-                                .anyMatch(
-                                        value -> isAsked.test(value) && !isIn(since, value) && !isIn(written, value))));
+                                .anyMatch(value ->
+                                        isAsked.test(value) && !isIn(since, value) && !isIn(written.diff(), value))));
         return holds.get();
     }
 
-    private Predicate<Value> newlyInherited(Commit made, ConfigDiff written) {
-        List<ConfigChange> changes = before.schema().layers().isEmpty()
-                ? List.of()
-                : filter.diff(written).changes(LayerLookup.NODES_MAX);
+    private Predicate<Value> newlyInherited() {
+        List<ConfigChange> changes =
+                head.schema().layers().isEmpty() ? List.of() : written.diff().changes(LayerLookup.NODES_MAX);
         return changes.isEmpty()
                 ? value -> false
-                : among(new NewlyInherited(
-                                state(made.id() + "~1"), state(made.id().toString()))
+                : among(new NewlyInherited(written.before(), written.after())
                         .by(changes)
                         .map(offered -> new Value(offered.layer(), FieldPath.parse(offered.field()))));
-    }
-
-    private TreeState state(String revision) {
-        return new SnapshotState(root, root.at(revision), codec, filter);
     }
 
     private boolean isIn(ConfigDiff diff, Value value) {
@@ -260,12 +243,12 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
         Message node = change.kind() == ChangeKind.UPDATE ? change.after() : null;
         return node == null
                 ? Stream.of(new Value(change.path(), FieldPath.NODE))
-                : root.schemaOf(node.getDescriptorForType()).leaves(change).stream()
+                : head.root.schemaOf(node.getDescriptorForType()).leaves(change).stream()
                         .map(leaf -> new Value(change.path(), leaf.field()));
     }
 
     private String spelled(String path) {
-        return before.canonicalPath(path).toString();
+        return head.snapshot.canonicalPath(path).toString();
     }
 
     /** Returns a path and all paths above it. */
@@ -277,6 +260,8 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
     }
 
     private Confirmations confirmations() {
-        return filter.hides() ? new PermittedConfirmations(root, filter.permit()) : root.confirmations();
+        return head.filter.hides()
+                ? new PermittedConfirmations(head.root, head.filter.permit())
+                : head.root.confirmations();
     }
 }

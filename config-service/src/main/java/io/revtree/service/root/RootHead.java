@@ -3,7 +3,6 @@ package io.revtree.service.root;
 import com.google.protobuf.ByteString;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
-import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
@@ -32,7 +31,7 @@ import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
 import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.NamedPaths;
-import io.revtree.service.filter.ReachProbe;
+import io.revtree.service.filter.PreviewProbe;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Passage;
@@ -72,17 +71,11 @@ final class RootHead extends SnapshotState implements TreeHead {
     private final ConfigBranch branch;
     private final WriteResults results;
 
-    /** The heads of other branches, for the same caller. */
-    private final Function<String, RootHead> heads;
+    private final RootService service;
 
-    RootHead(
-            ConfigRoot root,
-            ConfigBranch branch,
-            JsonCodec codec,
-            ReadFilter filter,
-            Function<String, RootHead> heads) {
+    RootHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec, ReadFilter filter, RootService service) {
         super(root, branch.refresh(), codec, filter);
-        this.heads = heads;
+        this.service = service;
         this.results = new WriteResults(filter, snapshot);
         this.branch = branch;
     }
@@ -115,7 +108,8 @@ final class RootHead extends SnapshotState implements TreeHead {
         folders.checkWrite(folder.name(), folder.patterns(), rightsBranch());
         return isProposing(options)
                 ? proposeFolder(folder, how, options, progress)
-                : merge(folder, how, rights, options, progress);
+                : Advising.unlessFailing(
+                        options, own -> merge(folder, how, rights, own, progress), FolderOutcome::outcome);
     }
 
     private static void refuseResult(WriteOptions options) {
@@ -126,18 +120,14 @@ final class RootHead extends SnapshotState implements TreeHead {
 
     private FolderOutcome merge(
             Folder folder, ApplyOptions how, CommitOptions rights, WriteOptions options, IntConsumer progress) {
-        ReachProbe reach = new ReachProbe(root, filter);
-        ConfigBranch target = target(rights, options).with(reach.options());
+        PreviewProbe probe = new PreviewProbe(root, filter);
+        ConfigBranch target = target(rights, options).with(probe.options());
         return results.of(() -> {
             PreparedApply apply = new Deciding(root, target, options.choices(), results)
                     .merging(decide -> target.prepareApply(folder, how, decide, progress));
+            Outcome outcome = end(apply, options);
             return new FolderOutcome(
-                    reliance(target)
-                            .ofFolder(
-                                    new OverrideWarnings(this).addTo(reach.addTo(end(apply, options)), List.of(), null),
-                                    folder.patterns(),
-                                    apply.report()),
-                    apply.report());
+                    advising(target).ofFolder(folder, apply.report(), outcome, probe, options), apply.report());
         });
     }
 
@@ -149,8 +139,7 @@ final class RootHead extends SnapshotState implements TreeHead {
             report.set(applied.report());
             return applied.outcome();
         });
-        FolderReport found = Objects.requireNonNull(report.get());
-        return new FolderOutcome(reliance(branch).ofFolder(outcome, folder.patterns(), found), found);
+        return new FolderOutcome(outcome, Objects.requireNonNull(report.get()));
     }
 
     private static boolean isProposing(WriteOptions options) {
@@ -163,17 +152,22 @@ final class RootHead extends SnapshotState implements TreeHead {
                         branch(),
                         snapshot.commit().id(),
                         options,
-                        (name, own) -> write.apply(name.equals(branch()) ? this : heads.apply(name), own));
+                        (name, own) -> write.apply(name.equals(branch()) ? this : service.branchHead(name), own));
     }
 
     @Override
     public SchemaOutcome changeSchema(SchemaWrite write, WriteOptions options, LongConsumer progress) {
         filter.permit().requireAdmin("change the schema");
         SchemaCommit commit = new SchemaCommit(root, schema(), write, options, progress);
-        ReachProbe reach = new ReachProbe(root, filter);
-        BiFunction<RootHead, WriteOptions, Outcome> run =
-                (head, own) -> commit.run(head.target(head.guard(own), own).with(reach.options()), own, head::end);
-        return commit.reporting(isProposing(options) ? propose(options, run) : reach.addTo(run.apply(this, options)));
+        BiFunction<RootHead, WriteOptions, Outcome> run = (head, own) -> {
+            PreviewProbe probe = new PreviewProbe(root, filter);
+            ConfigBranch target = head.target(head.guard(own), own).with(probe.options());
+            return head.advising(target).ofSchema(write, commit.run(target, own, head::end), probe, own);
+        };
+        return commit.reporting(
+                isProposing(options)
+                        ? propose(options, run)
+                        : Advising.unlessFailing(options, own -> run.apply(this, own), Function.identity()));
     }
 
     @Override
@@ -202,27 +196,28 @@ final class RootHead extends SnapshotState implements TreeHead {
         }
         CommitOptions rights = guard(options);
         if (isProposing(options)) {
-            Outcome proposed = propose(options, (head, own) -> head.write(write, own));
-            return relying(target(rights, options), proposed, write);
+            return propose(options, (head, own) -> head.write(write, own));
         }
-        NamedPaths named = new NamedPaths(filter, snapshot, this::schemaOf);
-        named.check(write);
-        ReachProbe reach = new ReachProbe(root, filter);
-        ConfigBranch target = target(rights, options).with(reach.options());
-        return results.of(() -> relying(target, reach.addTo(write(target, write, options)), write));
+        new NamedPaths(filter, snapshot, this::schemaOf).check(write);
+        return Advising.unlessFailing(
+                options,
+                own -> {
+                    PreviewProbe probe = new PreviewProbe(root, filter);
+                    ConfigBranch target = target(rights, own).with(probe.options());
+                    return results.of(() -> advising(target).ofWrite(write, write(target, write, own), probe, own));
+                },
+                Function.identity());
     }
 
-    private Outcome relying(ConfigBranch target, Outcome outcome, Write write) {
-        return write instanceof Write.Bulk bulk
-                ? reliance(target).ofEdits(outcome, () -> new BulkRun(bulk, this).editsOfHead(), this::editRun)
-                : reliance(target).of(outcome, write, this::editRun);
+    Advising advising() {
+        return advising(branch);
     }
 
-    private Reliance reliance(ConfigBranch target) {
-        return new Reliance(root, codec, filter, target, snapshot);
+    private Advising advising(ConfigBranch target) {
+        return new Advising(service, this, target);
     }
 
-    private EditRun editRun(Write.Edits edits) {
+    EditRun editRun(Write.Edits edits) {
         return new EditRun(
                 edits, snapshot, this::schemaOf, codec, filter.permit().readable());
     }
@@ -245,16 +240,11 @@ final class RootHead extends SnapshotState implements TreeHead {
     private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
         Deciding choices = new Deciding(root, target, options.choices(), results);
         if (write instanceof Write.Edits edits) {
-            return new OverrideWarnings(this)
-                    .addTo(edit(target, edits.base(), editRun(edits), choices, options), edits.edits(), null);
+            return edit(target, edits.base(), editRun(edits), choices, options);
         }
         if (write instanceof Write.Bulk bulk) {
             BulkRun run = new BulkRun(bulk, this);
-            return new OverrideWarnings(this)
-                    .addTo(
-                            edit(target, null, run, choices, options).selecting(run.selection()),
-                            List.of(bulk.edit()),
-                            bulk.where());
+            return edit(target, null, run, choices, options).selecting(run.selection());
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
@@ -351,18 +341,8 @@ final class RootHead extends SnapshotState implements TreeHead {
         }
     }
 
-    /** Submits the merge of a proposal. */
-    Outcome land(CommitId merged, PreparedCommit merge, WriteOptions options) {
-        return reliance(branch).of(end(merge, options), new Write.Merge(merged.toString()), this::editRun);
-    }
-
-    private Outcome end(PreparedCommit commit, WriteOptions options) {
-        List<String> warnings = ProposalBranches.warnings(root, filter.permit(), branch());
-        Outcome outcome = previewOrSubmit(commit, options);
-        return outcome.commit() == null && outcome.changes().isEmpty() ? outcome : outcome.warning(warnings);
-    }
-
-    private Outcome previewOrSubmit(PreparedCommit commit, WriteOptions options) {
+    /** Previews or submits a commit. */
+    Outcome end(PreparedCommit commit, WriteOptions options) {
         if (options.isDryRun()) {
             return Outcome.previewed(results.preview(commit.preview()), options.changesMax());
         }

@@ -11,6 +11,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
 import io.revtree.NodeNotFoundException;
+import io.revtree.PreparedCommit;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Region;
 import io.revtree.Schema;
@@ -22,6 +23,7 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
 import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
 import io.revtree.service.Proposals;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
@@ -33,12 +35,14 @@ import io.revtree.service.access.Permit;
 import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.PermittedConfirmations;
 import io.revtree.service.filter.PermittedReconcilers;
+import io.revtree.service.filter.PreviewProbe;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.RefRights;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.WriteOptions;
 import io.revtree.service.review.ProposalBranches;
 import io.revtree.service.review.RootProposals;
 import io.revtree.status.Confirmations;
@@ -142,8 +146,8 @@ public final class RootService implements TreeService {
         return branchHead(branch);
     }
 
-    private RootHead branchHead(@Nullable String branch) {
-        return new RootHead(root, branch(branch).with(options), codec, filter, this::branchHead);
+    RootHead branchHead(@Nullable String branch) {
+        return new RootHead(root, branch(branch).with(options), codec, filter, this);
     }
 
     @Override
@@ -327,11 +331,19 @@ public final class RootService implements TreeService {
 
     @Override
     public Proposals proposals() {
-        return new RootProposals(
-                root,
-                options,
-                permit,
-                (branch, merged, merge, how) -> branchHead(branch).land(merged, merge, how));
+        return new RootProposals(root, options, permit, new RootProposals.Merger() {
+            @Override
+            public Outcome advise(
+                    String branch, CommitId merged, Outcome preview, PreviewProbe probe, WriteOptions how) {
+                return branchHead(branch).advising().ofReview(merged, preview, probe, how);
+            }
+
+            @Override
+            public Outcome submit(String branch, CommitId merged, PreparedCommit merge, WriteOptions how) {
+                RootHead head = branchHead(branch);
+                return head.advising().ofReview(merged, head.end(merge, how), new PreviewProbe(root, filter), how);
+            }
+        });
     }
 
     @Override

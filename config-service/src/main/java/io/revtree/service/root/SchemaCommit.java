@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One upgrade of a schema, perhaps with edits, or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe.
+ * One upgrade of a schema, perhaps with edits, or one migration. A proposal and {@code fail_on} run it twice: as a preview, and as a commit. Not thread-safe.
  */
 final class SchemaCommit {
 

@@ -3,6 +3,8 @@ package io.revtree.service.shape;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.options.Options;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,6 +74,15 @@ public final class LikelySecrets {
     private static final Set<String> BESIDE_PLAIN_KEY = Set.of("value", "values", "operator", "effect", "path");
 
     private LikelySecrets() {}
+
+    /** Returns whether the owner has decided that a field only looks like a secret. */
+    public static boolean isNotSecret(FieldDescriptor field) {
+        return field.getOptions()
+                .getUnknownFields()
+                .getField(Options.NOT_SECRET_FIELD_NUMBER)
+                .getVarintList()
+                .contains(1L);
+    }
 
     public static boolean isSecretName(String name) {
         if (STEMS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::contains)) {

@@ -9,6 +9,8 @@ import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.NumberTexts;
 import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.value.FieldAssignment;
 import io.revtree.service.value.ValueText;
@@ -160,14 +162,35 @@ public final class Cells {
         return list.toString();
     }
 
-    /** Returns a warning if the new value of a place may not be what its cell means; null otherwise. */
-    static @Nullable String warning(String cell, @Nullable Object value) {
+    /** Returns a doubt if the new value of a place may not be what its cell means; null otherwise. */
+    static @Nullable Doubt doubt(String cell, @Nullable Object value) {
         if ("null".equals(value)) {
-            return "gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does";
+            return Doubt.NULL_TEXT;
         }
         return (value instanceof Double || value instanceof Float) && NumberTexts.hasFinalZero(cell)
-                ? "loses a final zero; if it is a version, make the field a string"
+                ? Doubt.FINAL_ZERO
                 : null;
+    }
+
+    /** An effect of a cell that its author may not have meant. */
+    enum Doubt {
+        NULL_TEXT(
+                AdviceCode.NULL_AS_TEXT,
+                "gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does"),
+        FINAL_ZERO(AdviceCode.ALTERS_VALUE, "loses a final zero; if it is a version, make the field a string"),
+        KEPT_VALUE(AdviceCode.IGNORES_INPUT, "is empty, and keeps its stored value; set PATH FIELD=null clears that");
+
+        private final AdviceCode code;
+        private final String effect;
+
+        Doubt(AdviceCode code, String effect) {
+            this.code = code;
+            this.effect = effect;
+        }
+
+        Advice at(String cell, String heading) {
+            return code.at(cell, cell + ": " + heading + " " + effect);
+        }
     }
 
     private static String expected(@Nullable FieldDescriptor scalar) {

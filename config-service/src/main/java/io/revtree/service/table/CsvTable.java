@@ -6,6 +6,8 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import de.siegmar.fastcsv.reader.FieldModifier;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.text.InputException;
 import io.revtree.service.yaml.Encoding;
 import java.nio.ByteBuffer;
@@ -30,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param header the row of the headings, some of which can be empty
  * @param rows the rows below it that are not empty
- * @param notes the guesses that the user should hear of
+ * @param advice the guesses that the user should hear of
  * @param isTrimmed whether a cell has lost blanks
  */
-public record CsvTable(Row header, List<Row> rows, List<String> notes, boolean isTrimmed) {
+public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean isTrimmed) {
     private static final String SEPARATORS = ",;\t|";
 
     /** The first line by which a file tells Excel its separator. It is not a row. */
@@ -97,8 +99,8 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes, boolean i
      * @throws InputException if the file is not a table
      */
     public static CsvTable read(byte[] bytes, String name, @Nullable Charset charset, Predicate<String> isKnown) {
-        List<String> notes = new ArrayList<>();
-        String whole = decoded(bytes, name, charset, notes);
+        List<Advice> advice = new ArrayList<>();
+        String whole = decoded(bytes, name, charset, advice);
         if (whole.indexOf('\0') >= 0) {
             throw new InputException(name + " is not a text; save the sheet as CSV UTF-8");
         }
@@ -125,20 +127,23 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes, boolean i
         }
         Row header = rows.get(dialect.header);
         if (dialect.header > 0) {
-            notes.add(name + ": row " + header.number + " has the headings; the rows above it are skipped");
+            advice.add(AdviceCode.IGNORES_INPUT.at(
+                    name, name + ": row " + header.number + " has the headings; the rows above it are skipped"));
         }
         List<Row> below = rows.subList(dialect.header + 1, rows.size());
         below.removeIf(row -> header.width() > 1 && row.cells.equals(header.cells)); // as in files that were joined
         Row last = below.isEmpty() ? null : below.get(below.size() - 1);
         if (last != null && last.width() == 1 && ROW_COUNT.matcher(last.cell(0)).matches()) {
-            notes.add(name + ": row " + last.number + " counts the rows, and is skipped");
+            advice.add(AdviceCode.IGNORES_INPUT.at(
+                    name, name + ": row " + last.number + " counts the rows, and is skipped"));
             below.remove(below.size() - 1);
         }
-        CsvTable table = new CsvTable(header, below, notes, trimming.hasTrimmed);
+        CsvTable table = new CsvTable(header, below, advice, trimming.hasTrimmed);
         if (!table.hasRowNumbers()) {
             return table;
         }
-        notes.add(name + ": column 1 numbers the rows, and is skipped; to keep it, give it a heading");
+        advice.add(AdviceCode.IGNORES_INPUT.at(
+                name, name + ": column 1 numbers the rows, and is skipped; to keep it, give it a heading"));
         return table.withoutColumns(Set.of(0));
     }
 
@@ -178,11 +183,11 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes, boolean i
                                 .map(emptied)
                                 .filter(row -> row.width() > 0)
                                 .toList(),
-                        notes,
+                        advice,
                         isTrimmed);
     }
 
-    private static String decoded(byte[] bytes, String name, @Nullable Charset given, List<String> notes) {
+    private static String decoded(byte[] bytes, String name, @Nullable Charset given, List<Advice> advice) {
         Encoding found = Encoding.of(bytes);
         Charset charset = given == null || found.markLength() > 0 ? found.charset() : given;
         try {
@@ -193,8 +198,10 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes, boolean i
             if (given != null || found.markLength() > 0) {
                 throw new InputException(name + " is not a text in " + charset + "; save the sheet as CSV UTF-8", e);
             }
-            notes.add(name + " is not UTF-8, and is read as Windows-1252; import takes another one with --encoding");
-            return decoded(bytes, name, Charset.forName("windows-1252"), notes);
+            advice.add(AdviceCode.MISREADS_TABLE.at(
+                    name,
+                    name + " is not UTF-8, and is read as Windows-1252; import takes another one with --encoding"));
+            return decoded(bytes, name, Charset.forName("windows-1252"), advice);
         }
     }
 

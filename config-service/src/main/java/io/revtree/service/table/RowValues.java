@@ -30,7 +30,7 @@ final class RowValues {
     private final Set<FieldDescriptor> repeated = new LinkedHashSet<>();
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
     private final OneofMembers oneofs = new OneofMembers();
-    private final Map<TableColumn, String> warnings = new LinkedHashMap<>();
+    private final Map<TableColumn, Cells.Doubt> doubts = new LinkedHashMap<>();
     private int filled;
     private int overwritten;
 
@@ -49,7 +49,7 @@ final class RowValues {
     void set(TableColumn column, String cell) {
         if (cell.isEmpty()) {
             if (keepsValue(column)) {
-                warnings.put(column, "is empty, and keeps its stored value; set PATH FIELD=null clears that");
+                doubts.put(column, Cells.Doubt.KEPT_VALUE);
             }
             return;
         }
@@ -74,9 +74,9 @@ final class RowValues {
             set(node, plain, value);
         }
         changed.addAll(outermost);
-        String warning = place.isSecret() ? null : Cells.warning(cell, value);
-        if (warning != null) {
-            warnings.put(column, warning);
+        Cells.Doubt doubt = place.isSecret() ? null : Cells.doubt(cell, value);
+        if (doubt != null) {
+            doubts.put(column, doubt);
         }
         if (place.value() == null) {
             filled++;
@@ -119,9 +119,9 @@ final class RowValues {
         return node.buildPartial();
     }
 
-    /** Returns the warnings about cells whose effect may not be meant. */
-    Map<TableColumn, String> warnings() {
-        return warnings;
+    /** Returns the cells whose effect may not be meant. */
+    Map<TableColumn, Cells.Doubt> doubts() {
+        return doubts;
     }
 
     /** Returns the number of unset places that have got a value. */

@@ -5,13 +5,14 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.FieldPath;
 import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.service.NodeLookup;
 import io.revtree.service.TypedPath;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Search;
@@ -52,7 +53,7 @@ public final class TableImport {
     private final TableHeader header;
     private final @Nullable RowPaths paths;
     private final List<Edit> edits = new ArrayList<>();
-    private final Map<Integer, String> warnings = new TreeMap<>();
+    private final Map<Integer, Advice> doubts = new TreeMap<>();
     private int added;
     private int filled;
     private int overwritten;
@@ -96,20 +97,17 @@ public final class TableImport {
         }
     }
 
-    /** Returns the guesses about the file that the user should hear of. */
-    public List<String> notes() {
-        List<String> notes = new ArrayList<>(table.notes());
+    /** Returns the advice about the reading of the table, and about the first doubtful cell of each column in the {@link #edits}. */
+    public List<Advice> advice() {
+        List<Advice> advice = new ArrayList<>(table.advice());
         header.secrecy()
                 .splitRow()
-                .ifPresent(
-                        row -> notes.add(
-                                name + ": row " + row.number()
-                                        + " has more cells than the header, so a part of a secret may land in another field; put quotes around a cell that has the separator"));
-        if (table.rows().size() > state.editsMax()) {
-            notes.add(name + " has " + table.rows().size() + " rows, of which a server lets at most " + state.editsMax()
-                    + " change the tree");
-        }
-        return notes;
+                .ifPresent(row -> advice.add(AdviceCode.MISREADS_TABLE.at(
+                        name + ":" + row.number(),
+                        name + ": row " + row.number() + " has more cells than the header, so a part of a secret may"
+                                + " land in another field; put quotes around a cell that has the separator")));
+        advice.addAll(doubts.values());
+        return advice;
     }
 
     /**
@@ -150,11 +148,6 @@ public final class TableImport {
         return edits;
     }
 
-    /** Returns the warnings about the values of the {@link #edits}: the first of each column. */
-    public List<String> warnings() {
-        return List.copyOf(warnings.values());
-    }
-
     /** Returns the effect of the edits in words. */
     public String summary() {
         return Text.count(table.rows().size(), "row", "rows") + ": " + Text.count(added, "node", "nodes") + " added, "
@@ -175,17 +168,6 @@ public final class TableImport {
                 .findFirst()
                 .orElse(0);
         return new SourceLocation(name, new TextPosition(row.number(), column + 1));
-    }
-
-    /** Returns whether the table has a cell for a field of a node, or with {@link FieldPath#NODE} any cell. */
-    public boolean decides(String path, FieldPath field) {
-        ConfigPath node = ConfigPath.parse(path);
-        Row row = paths == null ? null : paths.rowOf(node);
-        return row != null
-                && header.columns(TypedPath.of(schema.root(), node).type()).stream()
-                        .anyMatch(column -> !row.cell(column.index()).isEmpty()
-                                && (field.startsWith(column.field())
-                                        || column.field().startsWith(field)));
     }
 
     /** Returns those of the nodes that exist, by their paths. */
@@ -218,11 +200,10 @@ public final class TableImport {
         ConfigPath path = node.path();
         Row row = Objects.requireNonNull(named.rowOf(path));
         RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
-        values.warnings()
-                .forEach((column, warning) -> warnings.computeIfAbsent(
+        values.doubts()
+                .forEach((column, doubt) -> doubts.computeIfAbsent(
                         column.index(),
-                        index -> name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " "
-                                + warning));
+                        index -> doubt.at(name + ":" + row.number() + ":" + (index + 1), column.heading())));
         Message whole = values.node();
         try {
             named.checkKey(row, path, whole, present == null);

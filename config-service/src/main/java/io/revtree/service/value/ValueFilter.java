@@ -68,6 +68,17 @@ public final class ValueFilter implements Predicate<Message> {
         return json.field(type, condition.split("[.\\[=!<>~]", 2)[0].strip());
     }
 
+    /** Returns a sentence if the conditions of a search pass over inherited values; otherwise null. */
+    public static @Nullable String noteOnInheritable(List<String> conditions, String pattern, Schema schema) {
+        List<String> fields = schema.layers().isEmpty() || conditions.isEmpty()
+                ? List.of()
+                : inheritableFields(conditions, schema.typesOf(pattern), schema);
+        return fields.isEmpty()
+                ? null
+                : String.join(", ", fields)
+                        + " can be inherited, and only own values count here; find --effective searches inherited ones too";
+    }
+
     /** Returns the names of the fields with which conditions or field paths begin, as far as one of some types can inherit them. */
     public static List<String> inheritableFields(List<String> conditions, List<Descriptor> types, Schema schema) {
         JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());

@@ -145,7 +145,7 @@ public final class MigrateCommand extends ServiceCommand {
     private SchemaOutcome request(TreeHead head, SchemaWrite write, Output out) {
         SchemaOutcome changed = head.changeSchema(
                 write,
-                change.writeOptions(message),
+                change.writeOptions(message, terminal()),
                 new ProgressPrinter<Long>(terminal(), count -> Text.count(count, "node", "nodes") + " read")::accept);
         SchemaLines.print(changed.outcome().changes().schema(), out);
         changed.report().converted().forEach((field, count) -> out.line(counted(field, count) + " converted"));

@@ -8,9 +8,11 @@ import io.revtree.UnexpectedChangeException;
 import io.revtree.Violation;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.ExpectOption;
+import io.revtree.cli.command.FailOnOption;
 import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.cli.command.KeyFileOption;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.HeirLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SummaryLines;
@@ -27,6 +29,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.SchemaOutcome;
 import io.revtree.service.TreeService;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -96,6 +99,9 @@ final class SchemaChangeOptions {
     private ExpectOption expect = new ExpectOption();
 
     @Mixin
+    private FailOnOption failOn = new FailOnOption();
+
+    @Mixin
     Author author = new Author();
 
     /** Returns whether an option changes the schema also without new files. */
@@ -114,6 +120,7 @@ final class SchemaChangeOptions {
                 || proposes
                 || overrides
                 || expect.id() != null
+                || failOn.isGiven()
                 || keepViolations.isGiven()
                 || ignoreRules.isGiven()
                 || keyFile.isGiven();
@@ -182,10 +189,11 @@ final class SchemaChangeOptions {
     }
 
     /** Returns the options of a write whose outcome shows no changes of nodes. */
-    WriteOptions writeOptions(@Nullable String message) {
+    WriteOptions writeOptions(@Nullable String message, Terminal terminal) {
         return new WriteOptions(message, isDryRun, expect.id(), Choices.NONE, 0, null)
                 .waiving(ignoreRules.isGiven(), keepViolations.isGiven())
-                .by(Passage.of(overrides, proposes));
+                .by(Passage.of(overrides, proposes))
+                .failingOn(failOn.codes(terminal));
     }
 
     /**
@@ -209,10 +217,12 @@ final class SchemaChangeOptions {
             Outcome outcome = changed.outcome();
             Proposal proposal = outcome.proposal();
             Commit commit = outcome.commit();
+            new AdviceLines(terminal, nextCommand).print(outcome.advice());
             if (isDryRun) {
                 HeirLines.print(outcome.heirs(), tree, out::line);
                 out.flush();
                 checkPreview(changed, terminal);
+                AdviceLines.failIfAny(outcome.advice(), failOn.codes(terminal));
             } else if (proposal != null) {
                 landed.accept("proposal " + proposal.id() + " is open");
                 out.line(Long.toString(proposal.id()));
@@ -230,6 +240,8 @@ final class SchemaChangeOptions {
             e.violations().forEach(new ViolationLines(out)::print);
             out.flush();
             throw new CommandFault(ViolationLines.refusal(e) + ". " + remedy.apply(e.violations()), e);
+        } catch (AdviceException e) {
+            throw new AdviceLines(terminal, nextCommand).refusal(e);
         } catch (UnexpectedChangeException e) {
             ExpectOption.tell(e.preview().changeId(), terminal);
             throw e;

@@ -286,8 +286,8 @@ public final class SchemaCommand extends ServiceCommand {
     /** Makes the request. The note on older programs waits for it, because a tree of format version 1 refuses what would lock them out. */
     private SchemaOutcome request(TreeHead head, Schema newer, Schema result) {
         try {
-            SchemaOutcome changed =
-                    head.changeSchema(new SchemaWrite(newer, null), change.writeOptions(message), nodes -> {});
+            SchemaOutcome changed = head.changeSchema(
+                    new SchemaWrite(newer, null), change.writeOptions(message, terminal()), nodes -> {});
             noteLockedOut(head.schema(), result);
             return changed;
         } catch (RuleViolationException | UnexpectedChangeException e) {

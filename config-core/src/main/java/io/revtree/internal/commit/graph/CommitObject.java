@@ -61,6 +61,7 @@ public record CommitObject(
     public static final int LINKS_BEFORE_PARENTS = 2;
 
     private static final int PARENTS_MAX = 2;
+    private static final int SHORT_ID_DIGITS = 12;
 
     /** First half of the transaction of each side commit: "~revtree" in ASCII. */
     private static final long SIDE_MARK = 0x7e72657674726565L;
@@ -126,9 +127,20 @@ public record CommitObject(
         return writer;
     }
 
+    /** Returns the first digits of a commit's id, as texts for people have it. */
+    public static String shortId(BlobId id) {
+        return id.toString().substring(0, SHORT_ID_DIGITS);
+    }
+
     /** Returns the id of the first parent; null for the first commit of a tree. */
     public @Nullable BlobId firstParent() {
         return parents.isEmpty() ? null : parents.get(0);
+    }
+
+    /** Returns this commit with another content, to read a state that has no commit yet. The result must not be stored or cached. */
+    public CommitObject showing(BlobId otherRoot, BlobId otherSchema) {
+        return new CommitObject(
+                id, otherRoot, otherSchema, parents, sequence, time, transaction, author, message, skipPointer);
     }
 
     /** Returns whether this is a commit of a side branch, and so not a revision. */

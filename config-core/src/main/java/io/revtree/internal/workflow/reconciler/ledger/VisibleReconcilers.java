@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -158,15 +159,23 @@ public record VisibleReconcilers(
     /** Returns the reach of a previewed commit with some moves, for each reconciler of its branch. */
     public List<Reach> reach(Candidate commit, Map<String, String> moves) {
         CommitObject head = branches.open(commit.branch()).head().commit();
+        return reach(commit.branch(), () -> ReachedTargets.of(repository, head, commit), moves);
+    }
+
+    /** Returns the same for a commit that has landed on a branch. */
+    public List<Reach> reach(String branch, CommitId commit, Map<String, String> moves) {
+        return reach(branch, () -> ReachedTargets.of(repository, repository.find(commit.toString())), moves);
+    }
+
+    private List<Reach> reach(String branch, Supplier<ReachedTargets> targets, Map<String, String> moves) {
         List<Reach> all = new ArrayList<>();
         for (String name : ledgers.names()) {
             try {
                 ledgers.reader(name)
                         .side()
                         .read(stored -> Optional.ofNullable(stored)
-                                .filter(records -> records.settings().branch().equals(commit.branch()))
-                                .map(records -> ReachedTargets.of(repository, head, commit)
-                                        .count(name, records, visible, moves)))
+                                .filter(records -> records.settings().branch().equals(branch))
+                                .map(records -> targets.get().count(name, records, visible, moves)))
                         .ifPresent(all::add);
             } catch (ConfigException e) { // the commit does not need the records, so its dry run must not
                 LOG.debug("The targets of the reconciler {} cannot be counted", name, e);

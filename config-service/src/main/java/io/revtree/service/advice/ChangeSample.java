@@ -1,8 +1,9 @@
-package io.revtree.service.reversal;
+package io.revtree.service.advice;
 
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
 import io.revtree.service.TreeService;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,10 @@ final class ChangeSample {
     static ChangeSample of(TreeService service, Commit commit) {
         return new ChangeSample(
                 service, service.summary(commit, null, FIRST_MAX), path -> service.summary(commit, path, 1));
+    }
+
+    static ChangeSample of(TreeService service, ConfigDiff diff) {
+        return new ChangeSample(service, diff.changes(FIRST_MAX), path -> diff.changesWithin(path, 1));
     }
 
     /** Returns a sample of a list, which may compute its changes while they are read. */

@@ -1,4 +1,4 @@
-package io.revtree.service.reversal;
+package io.revtree.service.advice;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
@@ -10,13 +10,15 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.service.FolderOutcome;
-import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
-import io.revtree.service.text.Text;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,25 +26,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Finds the recent commits that a write from files takes back: edits that are newer than the files, and rollbacks of their values.
+ * Finds the recent commits that a write from files undoes: edits that are newer than the files, and rollbacks of their values.
  *
  * <p>Files do not tell their age, so their values must. They predate a commit if they return a value to its state before that commit, and
  * have no other value of it. The search examines a fixed number of nodes and commits by ordinary reads of the service, and so has the
  * caller's rights. For one write.
  */
-public final class Reversals {
-    private static final Logger LOG = LoggerFactory.getLogger(Reversals.class);
+final class Reversals {
     private static final int NODES_MAX = 10;
     private static final int KEPT_VALUES_MAX = 3;
-    private static final int SHOWN_MAX = 5;
-    private static final int ID_DIGITS = 12;
 
     private final TreeService service;
     private final TreeState head;
@@ -50,64 +45,74 @@ public final class Reversals {
     private final ChangeSample written;
     private final BiPredicate<String, FieldPath> isInFiles;
 
-    private Reversals(TreeService service, TreeState head, Outcome outcome, BiPredicate<String, FieldPath> isInFiles) {
-        Commit made = outcome.commit();
-        this.service = service;
-        // Another run may have committed since this one read the head.
-        this.head = made == null ? head : service.at(made.id() + "~1");
-        this.history = new RecentHistory(service, this.head);
-        this.written = made == null ? ChangeSample.of(service, outcome.changes().shown()) : history.changes(made);
+    /** @param isInFiles tells whether the files decide a field of a node, or with {@link FieldPath#NODE} its existence */
+    private Reversals(AdvisedWrite write, BiPredicate<String, FieldPath> isInFiles) {
+        this.service = write.service();
+        this.head = write.before();
+        this.history = new RecentHistory(service, head);
+        this.written = ChangeSample.of(service, write.diff());
         this.isInFiles = isInFiles;
     }
 
-    /**
-     * Returns the warnings for an import or its dry run. This never fails.
-     *
-     * @param head the state on which the write began
-     * @param isInFiles tells whether the files decide a field of a node, or with {@link FieldPath#NODE} its existence
-     */
-    public static List<String> ofImport(
-            TreeService service, TreeState head, Outcome outcome, BiPredicate<String, FieldPath> isInFiles) {
-        return search(
-                outcome,
-                () -> new Reversals(service, head, outcome, isInFiles)
-                        .warnings(commit -> true, "if the input is outdated, give it the values of that commit"));
-    }
-
-    /**
-     * Returns the warnings for the application of a folder, or for its plan. This never fails.
-     *
-     * @param head the state on which the write began
-     */
-    public static List<String> ofFolder(TreeService service, TreeState head, Folder folder, FolderOutcome applied) {
-        return search(applied.outcome(), () -> {
-            FolderReport report = applied.report();
-            Reversals reversals = new Reversals(
-                    service,
-                    head,
-                    applied.outcome(),
-                    coverage(service, FilePatterns.of(head.schema(), folder.patterns()), report));
-            Commit base = report.base() == FolderReport.Base.APPLIED
-                    ? service.at(String.valueOf(report.baseCommit())).commit()
-                    : null;
-            // Commits after the base are hotfixes, which only an option undoes. A merge may have brought the base
-            // itself.
-            return reversals.warnings(
-                    commit -> base != null
-                            && (commit.sequence() <= base.sequence()
-                                    || commit.parents().size() > 1)
-                            && !reversals.filesStemFrom(base),
-                    "if this checkout is outdated, update it and apply it");
-        });
-    }
-
-    private static List<String> search(Outcome outcome, Supplier<List<String>> warnings) {
-        try {
-            return outcome.isCommitted() || !outcome.changes().isEmpty() ? warnings.get() : List.of();
-        } catch (RuntimeException e) { // a commit that has landed must not appear to fail
-            LOG.debug("The history cannot be compared with a write", e);
-            return List.of();
+    static Stream<Advice> advice(AdvisedWrite write) {
+        Intent.AppliedFolder folder = write.intent().folder();
+        if (!write.hasChange()) {
+            return Stream.empty();
+        } else if (folder != null) {
+            return ofFolder(write, folder.files(), folder.report());
+        } else if (write.intent().mayBeOutdated()) {
+            return new Reversals(write, coverage(write.intent().edits()))
+                    .advice(commit -> true, "if the input is outdated, give it the values of that commit");
         }
+        // A reviewer cannot see the files, and so hears of every value that returns.
+        return write.reviewsValues()
+                ? new Reversals(write, (path, field) -> false).advice(commit -> true, "check that this is meant")
+                : Stream.empty();
+    }
+
+    private static Stream<Advice> ofFolder(AdvisedWrite write, Folder folder, FolderReport report) {
+        TreeService service = write.service();
+        Reversals reversals =
+                new Reversals(write, coverage(service, FilePatterns.of(write.schema(), folder.patterns()), report));
+        Commit base = report.base() == FolderReport.Base.APPLIED
+                ? service.at(String.valueOf(report.baseCommit())).commit()
+                : null;
+        // Commits after the base are hotfixes, which only an option undoes. A merge may have brought the base itself.
+        return reversals.advice(
+                commit -> base != null
+                        && (commit.sequence() <= base.sequence()
+                                || commit.parents().size() > 1)
+                        && !reversals.filesStemFrom(base),
+                "if this checkout is outdated, update it and apply it");
+    }
+
+    /** Returns the test for the values that some edits decide. */
+    private static BiPredicate<String, FieldPath> coverage(List<Edit> edits) {
+        Map<String, Edit> byPath = new HashMap<>();
+        return (path, field) -> {
+            if (byPath.isEmpty()) { // few writes reverse a value at all
+                edits.forEach(edit -> byPath.put(ConfigPath.parse(edit.path()).toString(), edit));
+            }
+            if (byPath.get(path) instanceof Edit.Update update) {
+                return field.equals(FieldPath.NODE)
+                        || (update.patch() instanceof Patch.Fields fields
+                                && fields.names().stream().map(FieldPath::parse).anyMatch(field::startsWith));
+            }
+            return upwards(path).stream()
+                    .map(byPath::get)
+                    .anyMatch(edit -> edit instanceof Edit.PutChildren
+                            || (edit instanceof Edit.Put put
+                                    && (put.isWhole() || put.path().equals(path))));
+        };
+    }
+
+    /** Returns a path and all paths above it. */
+    private static List<String> upwards(String path) {
+        return Stream.concat(
+                        Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
+                                .map(ConfigPath::toString),
+                        Stream.of("/"))
+                .toList();
     }
 
     /** Returns the test for the values on which the files of a folder and the resulting tree agree. */
@@ -116,45 +121,42 @@ public final class Reversals {
         ChangeSample drift = ChangeSample.of(service, report.drift());
         Set<String> withoutFile = Set.copyOf(report.removals());
         return (path, field) -> {
-            List<String> upwards = Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
-                    .map(ConfigPath::toString)
-                    .toList();
-            return (patterns.isFile("/") || upwards.stream().anyMatch(patterns::isFile))
+            List<String> upwards = upwards(path);
+            return upwards.stream().anyMatch(patterns::isFile)
                     && upwards.stream().noneMatch(withoutFile::contains)
                     && drift.keeps(new ValueChange(path, field, null, null));
         };
     }
 
-    private List<String> warnings(Predicate<Commit> canBeNewer, String remedy) {
+    private Stream<Advice> advice(Predicate<Commit> canBeNewer, String remedy) {
         Map<Commit, List<ValueChange>> reversed =
                 new TreeMap<>(Comparator.comparingLong(Commit::sequence).reversed());
         nodes().flatMap(path -> written.at(path).stream())
                 .forEach(value -> reversedBy(value)
                         .forEach(commit -> reversed.computeIfAbsent(commit, first -> new ArrayList<>())
                                 .add(value)));
-        List<String> warnings = new ArrayList<>();
-        reversed.forEach((commit, values) -> {
-            ValueChange value = values.get(0);
-            String places =
-                    values.stream().limit(SHOWN_MAX).map(ValueChange::toString).collect(Collectors.joining(", "))
-                            + (values.size() > SHOWN_MAX ? " and others" : "");
+        return reversed.entrySet().stream().flatMap(entry -> {
+            Commit commit = entry.getKey();
+            ValueChange value = entry.getValue().get(0);
+            Places places = new Places();
+            entry.getValue().forEach(each -> places.add(each.toString()));
             Commit faulty = history.rolledBackBy(commit);
             if (faulty != null) {
-                warnings.add(
-                        "this change repeats " + named(faulty) + " at " + places + ", which was rolled back by commit "
-                                + shortId(commit) + "; unless the cause is mended, correct the files");
-            } else if (canBeNewer.test(commit)
-                    && keptValues(commit).isEmpty()
-                    && !isFirstLoad(commit, value)
-                    && !refillsContainer(value)) {
-                warnings.add("this change undoes " + named(commit) + " at " + places + "; " + remedy);
+                return places.advice(
+                        AdviceCode.REPEATS_ROLLBACK,
+                        at -> "this change repeats " + named(faulty) + " at " + at
+                                + ", which was rolled back by commit " + Bridge.shortId(commit.id())
+                                + "; unless the cause is mended, correct the files");
             }
+            return canBeNewer.test(commit)
+                            && keptValues(commit).isEmpty()
+                            && !isFirstLoad(commit, value)
+                            && !refillsContainer(value)
+                    ? places.advice(
+                            AdviceCode.UNDOES_COMMIT,
+                            at -> "this change undoes " + named(commit) + " at " + at + "; " + remedy)
+                    : Stream.empty();
         });
-        Stream<String> rest =
-                warnings.size() > SHOWN_MAX ? Stream.of("this change undoes older commits too") : Stream.empty();
-        return Stream.concat(warnings.stream().limit(SHOWN_MAX), rest)
-                .map(Text::plain)
-                .toList();
     }
 
     /** Returns the nodes to examine. In a large write, those whose last small edits are overwritten come first. */
@@ -259,10 +261,6 @@ public final class Reversals {
     }
 
     private static String named(Commit commit) {
-        return "commit " + shortId(commit) + (commit.author().isEmpty() ? "" : " by " + commit.author());
-    }
-
-    private static String shortId(Commit commit) {
-        return commit.id().toString().substring(0, ID_DIGITS);
+        return "commit " + Bridge.shortId(commit.id()) + (commit.author().isEmpty() ? "" : " by " + commit.author());
     }
 }

@@ -1,4 +1,4 @@
-package io.revtree.service;
+package io.revtree.service.advice;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -14,6 +14,9 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.value.NodeValues;
@@ -23,18 +26,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The warnings about new own values that hide more of the inherited ones than their writer may expect. An edit sees own values alone, so one
+ * The advice about new own values that hide more of the inherited ones than their writer may expect. An edit sees own values alone, so one
  * that appends to an inherited list, or sets a part of an inherited message, replaces all of it.
  *
  * @param state the state before the write
  * @param appends whether the write has appended to a list. One that gives a whole list means to replace the inherited one
  */
-public record HiddenValues(TreeState state, boolean appends) {
+record HiddenValues(TreeState state, boolean appends) {
 
     private static final int NAMED_MAX = 5;
 
+    static Stream<Advice> advice(AdvisedWrite write) {
+        if (write.schema().layers().isEmpty()) {
+            return Stream.empty();
+        }
+        boolean appends = write.intent().edits().stream().anyMatch(HiddenValues::appends);
+        return write.firstChanges().stream().flatMap(change -> new HiddenValues(write.before(), appends).of(change));
+    }
+
     /** Returns whether an edit appends to a list. */
-    public static boolean appends(Edit edit) {
+    private static boolean appends(Edit edit) {
         return edit instanceof Edit.Update update
                 && ((update.patch() instanceof Patch.Value one
                                 && one.field().steps().contains(new FieldPath.Append()))
@@ -42,17 +53,17 @@ public record HiddenValues(TreeState state, boolean appends) {
                                 && assigned.assignments().stream().anyMatch(each -> each.contains("[+]"))));
     }
 
-    /** Returns the warnings for one change. There are none for a writer who may not read the layers. */
-    public Stream<String> of(ConfigChange change) {
+    /** Returns the advice for one change. There is none for a writer who may not read the layers. */
+    private Stream<Advice> of(ConfigChange change) {
         Message before = change.before();
         Message after = change.after();
         if (change.kind() != ChangeKind.UPDATE || before == null || after == null || !mayHide(before, after)) {
             return Stream.empty();
         }
         String path = change.path();
-        List<String> own = warnings(path, before, after, offered(path, null), "the node loses ")
+        List<Advice> own = advice(path, before, after, offered(path, null), "the node loses ")
                 .toList();
-        return own.isEmpty() ? warnings(path, before, after, offeredToHeirs(path), "its heirs lose ") : own.stream();
+        return own.isEmpty() ? advice(path, before, after, offeredToHeirs(path), "its heirs lose ") : own.stream();
     }
 
     /** Returns the values that a node gets from the layers before one, or for null from all. */
@@ -73,12 +84,14 @@ public record HiddenValues(TreeState state, boolean appends) {
                 .distinct();
     }
 
-    private Stream<String> warnings(
+    private Stream<Advice> advice(
             String path, Message before, Message after, Stream<Heritage.Offered> values, String loses) {
         return values.filter(inherited -> valueAt(before, inherited.field()).isJsonNull())
                 .flatMap(inherited -> Stream.ofNullable(effect(inherited, valueAt(after, inherited.field()), loses))
-                        .map(effect ->
-                                path + " " + inherited.field() + ": " + effect + ", or inherit again with rm --field"));
+                        .map(effect -> AdviceCode.HIDES_INHERITED.at(
+                                path + " " + inherited.field(),
+                                path + " " + inherited.field() + ": " + effect
+                                        + ", or inherit again with rm --field")));
     }
 
     private static boolean mayHide(Message before, Message after) {

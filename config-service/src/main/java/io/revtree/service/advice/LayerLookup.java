@@ -1,12 +1,13 @@
-package io.revtree.service;
+package io.revtree.service.advice;
 
 import io.revtree.NodeNotFoundException;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.Heritage;
+import io.revtree.service.TreeState;
 import io.revtree.service.request.RequestException;
 import org.jspecify.annotations.Nullable;
 
-/** The questions about layers that the warnings of a write share. */
+/** The questions about layers that the advisors share. */
 public final class LayerLookup {
 
     /** The greatest number of nodes of one write whose layers are looked up. */
@@ -14,7 +15,7 @@ public final class LayerLookup {
 
     private LayerLookup() {}
 
-    /** Returns the layers of a node with their values; null if they are hidden, or a dry run adds the node. */
+    /** Returns the layers of a node with their values; null if they are hidden, or if the node is absent. */
     public static @Nullable Heritage heritage(TreeState state, String path) {
         try {
             return state.heritage(path);

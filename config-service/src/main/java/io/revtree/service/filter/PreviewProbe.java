@@ -7,31 +7,36 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** The observer of one write's previews, which adds the reach and the heirs of the last one to the outcome of a dry run. For one use. */
-public final class ReachProbe {
+/** The observer of one write's previews, which keeps the commit of the last one. For one use. */
+public final class PreviewProbe {
 
     private final ConfigRoot root;
     private final ReadFilter filter;
-    private volatile Bridge.@Nullable ReachCounter last;
+    private volatile Bridge.@Nullable PreviewedCommit last;
 
-    public ReachProbe(ConfigRoot root, ReadFilter filter) {
+    public PreviewProbe(ConfigRoot root, ReadFilter filter) {
         this.root = root;
         this.filter = filter;
     }
 
     /** Returns the options that the write must have. */
     public CommitOptions options() {
-        return Bridge.CORE.countingReach(root, counter -> last = counter);
+        return Bridge.CORE.observingPreviews(root, commit -> last = commit);
+    }
+
+    /** Returns the commit of a dry run; null for another outcome, and if there is no state that could land. */
+    public Bridge.@Nullable PreviewedCommit commitOf(Outcome outcome) {
+        return outcome.changeId() == null ? null : last;
     }
 
     /** Returns an outcome with its reach and its heirs, if it is the dry run of a state that could land. */
     public Outcome addTo(Outcome outcome) {
-        Bridge.ReachCounter counter = last;
-        if (counter == null || outcome.changeId() == null) {
+        Bridge.PreviewedCommit commit = commitOf(outcome);
+        if (commit == null) {
             return outcome;
         }
-        ConfigDiff inheriting = outcome.changes().isEmpty() ? null : counter.diff();
-        return outcome.reaching(counter.count(
+        ConfigDiff inheriting = outcome.changes().isEmpty() || !commit.inherits() ? null : commit.diff();
+        return outcome.reaching(commit.count(
                         filter.permit().readable(), outcome.changes().moves()))
                 .passingOn(inheriting == null ? null : filter.heirs(inheriting));
     }

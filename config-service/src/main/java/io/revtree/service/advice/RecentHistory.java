@@ -1,4 +1,4 @@
-package io.revtree.service.reversal;
+package io.revtree.service.advice;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;

@@ -1,0 +1,156 @@
+package io.revtree.service.advice;
+
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
+import io.revtree.ConfigRoot;
+import io.revtree.FoundNode;
+import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.Reach;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.access.Permit;
+import io.revtree.service.request.Search;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.review.ProposalBranches;
+import io.revtree.service.value.Arguments;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A write as advisors see it. Its change is read on request, and within the caller's rights. Not thread-safe. */
+public final class AdvisedWrite {
+
+    private final ConfigRoot root;
+    private final Permit permit;
+    private final TreeService service;
+    private final TreeHead head;
+    private final Intent intent;
+    private final WriteOptions options;
+    private final Outcome outcome;
+    private final WrittenChange change;
+    private @Nullable List<ConfigChange> firstChanges;
+
+    /** @param head the state on which the write began */
+    public AdvisedWrite(
+            ConfigRoot root,
+            Permit permit,
+            TreeService service,
+            TreeHead head,
+            Intent intent,
+            WriteOptions options,
+            Outcome outcome,
+            WrittenChange change) {
+        this.root = root;
+        this.permit = permit;
+        this.service = service;
+        this.head = head;
+        this.intent = intent;
+        this.options = options;
+        this.outcome = outcome;
+        this.change = change;
+    }
+
+    TreeService service() {
+        return service;
+    }
+
+    String branch() {
+        return head.branch();
+    }
+
+    /** Returns the schema on which the write began. Unlike the states, it costs no read. */
+    Schema schema() {
+        return head.schema();
+    }
+
+    Intent intent() {
+        return intent;
+    }
+
+    WriteOptions options() {
+        return options;
+    }
+
+    Outcome outcome() {
+        return outcome;
+    }
+
+    TreeState before() {
+        return change.before();
+    }
+
+    TreeState after() {
+        return change.after();
+    }
+
+    ConfigDiff diff() {
+        return change.diff();
+    }
+
+    /** Returns whether the write moves its branch, or would. */
+    boolean hasChange() {
+        return outcome.isCommitted()
+                || (outcome.changeId() != null && !outcome.changes().isEmpty());
+    }
+
+    /** Returns whether the write is a review whose values can be compared. Across a migration, that would convert the tree again. */
+    boolean reviewsValues() {
+        return intent.isReview() && hasChange() && !Bridge.bringsMigration(before().schema(), after().schema());
+    }
+
+    /** Returns whether the change has values that somebody has written anew, unlike those of a revert or of a plain merge. */
+    boolean writesValues() {
+        return hasChange() && (!intent.edits().isEmpty() || intent.folder() != null || reviewsValues());
+    }
+
+    /** Returns the changes whose layers are looked up. */
+    List<ConfigChange> firstChanges() {
+        if (firstChanges == null) {
+            firstChanges = writesValues() ? diff().changes(LayerLookup.NODES_MAX) : List.of();
+        }
+        return firstChanges;
+    }
+
+    /** Returns the first nodes of an edit: that of its path, or those that its pattern selects. */
+    List<String> nodesOf(String path, int max) {
+        List<String> where = intent.where();
+        if (where == null) {
+            return List.of(after().place(path).path().toString());
+        }
+        try (Stream<FoundNode> nodes = before().find(new Search(path, where, null))) {
+            return nodes.limit(max).map(FoundNode::path).toList();
+        }
+    }
+
+    /** Returns the targets that the change makes due. */
+    List<Reach> reach() {
+        Commit made = outcome.commit();
+        return made == null
+                ? outcome.reach()
+                : Bridge.CORE.reach(root, permit.readable(), branch(), made.id(), diff().moves());
+    }
+
+    /** Returns the reconcilers that are worth asking for a halt. The answer ignores rights, so no advice may rest on it alone. */
+    List<String> haltCandidates() {
+        return root.reconcilers().halted();
+    }
+
+    /** Returns the open proposals of the branch that others have made. */
+    List<Long> proposalsOfOthers() {
+        return ProposalBranches.ofOthers(root, permit, branch());
+    }
+
+    /** Returns the command that reverts the commit of the write; null if it has made none. */
+    @Nullable
+    String revertCommand() {
+        Commit made = outcome.commit();
+        boolean isDefault = branch().equals("main") && branch().equals(service.branch());
+        return made == null
+                ? null
+                : "revert " + Bridge.shortId(made.id()) + (isDefault ? "" : " --branch " + Arguments.quoted(branch()));
+    }
+}

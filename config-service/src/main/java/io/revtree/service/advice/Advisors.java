@@ -1,0 +1,57 @@
+package io.revtree.service.advice;
+
+import io.revtree.service.request.Advice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The list of all advisors. Each one first asks whether the {@link Intent} and the schema concern it, so an ordinary edit does not even read
+ * its own change.
+ */
+public final class Advisors {
+    private static final Logger LOG = LoggerFactory.getLogger(Advisors.class);
+
+    /** The greatest amount of advice from one advisor. A large change must not bury the other advice. */
+    private static final int ADVICE_MAX = 10;
+
+    private static final List<Function<AdvisedWrite, Stream<Advice>>> ALL = List.of(
+            Reversals::advice,
+            LostValues::removedNodes,
+            LostValues::emptiedNodes,
+            LostValues::removedSecrets,
+            UnmarkedSecrets::advice,
+            MisreadEdits::nullTexts,
+            MisreadEdits::conditionsOnInherited,
+            EmptyOverrides::advice,
+            HiddenValues::advice,
+            FolderDrift::advice,
+            PendingDecisions::reviews,
+            PendingDecisions::mergedCommits,
+            PendingDecisions::reliance,
+            DeliveryRisks::renames,
+            DeliveryRisks::halts,
+            DeliveryRisks::failingTargets);
+
+    private Advisors() {}
+
+    /** Returns the advice about a write, beginning with that about its input. */
+    public static List<Advice> of(AdvisedWrite write) {
+        List<Advice> all = new ArrayList<>(write.options().input().advice());
+        for (Function<AdvisedWrite, Stream<Advice>> advisor : ALL) {
+            try {
+                all.addAll(advisor.apply(write).limit(ADVICE_MAX).toList());
+            } catch (RuntimeException e) {
+                // A commit that has landed must not appear to fail. A caller with fail_on must not pass unchecked.
+                if (write.options().isDryRun() && !write.options().failOn().isEmpty()) {
+                    throw e;
+                }
+                LOG.debug("An advisor has failed", e);
+            }
+        }
+        return all;
+    }
+}

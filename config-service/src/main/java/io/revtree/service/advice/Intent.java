@@ -1,0 +1,69 @@
+package io.revtree.service.advice;
+
+import io.revtree.CommitId;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.SchemaWrite;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteInput;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request behind a change. The same change deserves other advice if it was typed than if it came from a file.
+ *
+ * @param edits the edits; none for other writes
+ * @param where the conditions if the path of the only edit is a pattern; otherwise null
+ * @param mayBeOutdated whether the edits can be older than the tree without causing a conflict
+ * @param folder the folder that is applied; null for other writes
+ * @param merged the revision that is merged; null for other writes
+ * @param isReview whether the merge is that of a proposal. Its author's request is unknown, so it gets all advice that the change shows
+ */
+public record Intent(
+        List<Edit> edits,
+        @Nullable List<String> where,
+        boolean mayBeOutdated,
+        @Nullable AppliedFolder folder,
+        @Nullable String merged,
+        boolean isReview) {
+
+    /** A folder with the findings of its merge. */
+    public record AppliedFolder(Folder files, FolderReport report) {}
+
+    private static final Intent OTHER = new Intent(List.of(), null, false, null, null, false);
+
+    public static Intent of(Write write, WriteInput input) {
+        if (write instanceof Write.Edits edits) {
+            // A caller who names a base or a condition has read the tree.
+            boolean isBlind = edits.base() == null && edits.conditions().isEmpty();
+            boolean mayBeOutdated =
+                    input.isFromFiles() || (isBlind && edits.edits().stream().anyMatch(Intent::replacesSubtree));
+            return new Intent(edits.edits(), null, mayBeOutdated, null, null, false);
+        } else if (write instanceof Write.Bulk bulk) {
+            return new Intent(List.of(bulk.edit()), bulk.where(), false, null, null, false);
+        }
+        return write instanceof Write.Merge merge
+                ? new Intent(List.of(), null, false, null, merge.revision(), false)
+                : OTHER;
+    }
+
+    public static Intent of(SchemaWrite write, WriteInput input) {
+        Write.Edits edits = write.edits();
+        return edits == null ? OTHER : of(edits, input);
+    }
+
+    public static Intent of(Folder folder, FolderReport report) {
+        return new Intent(List.of(), null, false, new AppliedFolder(folder, report), null, false);
+    }
+
+    public static Intent ofReview(CommitId proposed) {
+        return new Intent(List.of(), null, false, null, proposed.toString(), true);
+    }
+
+    /** An empty list of children is the explicit way to remove all of them. */
+    private static boolean replacesSubtree(Edit edit) {
+        return (edit instanceof Edit.Put put && put.isWhole())
+                || (edit instanceof Edit.PutChildren all && !all.children().isEmpty());
+    }
+}

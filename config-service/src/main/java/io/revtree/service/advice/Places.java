@@ -1,0 +1,36 @@
+package io.revtree.service.advice;
+
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The first places of one finding, and the number of all. Not thread-safe. */
+final class Places {
+    private static final int SHOWN_MAX = 5;
+
+    private final List<String> first = new ArrayList<>();
+    private long count;
+
+    void add(String place) {
+        if (count++ < SHOWN_MAX) {
+            first.add(place);
+        }
+    }
+
+    long count() {
+        return count;
+    }
+
+    /**
+     * Returns one piece of advice for all places; none if there are none.
+     *
+     * @param text returns the text for the list of the places
+     */
+    Stream<Advice> advice(AdviceCode code, UnaryOperator<String> text) {
+        String more = count > SHOWN_MAX ? " and " + (count - SHOWN_MAX) + " more" : "";
+        return first.stream().limit(1).map(place -> code.at(place, text.apply(String.join(", ", first) + more)));
+    }
+}

@@ -1,0 +1,67 @@
+package io.revtree.service.advice;
+
+import com.google.protobuf.Message;
+import io.revtree.Schema;
+import io.revtree.internal.proto.json.FileForm;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.shape.LikelySecretSearch;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The search of a change for new values that are likely secrets, but that the schema does not mark. */
+final class UnmarkedSecrets {
+
+    private UnmarkedSecrets() {}
+
+    static Stream<Advice> advice(AdvisedWrite write) {
+        Intent intent = write.intent();
+        // The marks of a schema that was inferred from files are guesses. An owner who wrote the schema has decided on
+        // each field.
+        boolean isTyped = !intent.edits().isEmpty() && !intent.mayBeOutdated();
+        if ((isTyped && !FileForm.hasPlainSpelling(write.schema().root().getFile())) || !write.writesValues()) {
+            return Stream.empty();
+        }
+        Schema schema = write.after().schema();
+        if (intent.mayBeOutdated() && !mayHaveAny(intent.edits(), schema)) {
+            return Stream.empty();
+        }
+        LikelySecretSearch search = new LikelySecretSearch(schema);
+        write.diff().forEach(change -> Optional.ofNullable(change.after()).ifPresent(search::add));
+        Places added = new Places();
+        if (search.judge()) {
+            write.diff()
+                    .forEach(change -> search.addedBy(change).forEach(field -> added.add(change.path() + " " + field)));
+        }
+        return added.advice(
+                AdviceCode.UNMARKED_SECRET,
+                places -> "likely secrets are not marked, so the history keeps them in plain text: " + places
+                        + "; mark their fields with revtree schema --secret or --not-secret, and replace those that were committed");
+    }
+
+    /** The nodes of an import are at hand, whereas those of its change must be decoded. */
+    private static boolean mayHaveAny(List<Edit> edits, Schema schema) {
+        LikelySecretSearch search = new LikelySecretSearch(schema);
+        for (Edit edit : edits) {
+            if (edit instanceof Edit.Update update && !(update.patch() instanceof Patch.Fields)) {
+                return true;
+            }
+            nodes(edit).forEach(search::add);
+        }
+        return search.judge();
+    }
+
+    private static List<Message> nodes(Edit edit) {
+        if (edit instanceof Edit.Put put) {
+            return List.of(put.value());
+        } else if (edit instanceof Edit.Add add) {
+            return List.of(add.value());
+        } else if (edit instanceof Edit.Update update && update.patch() instanceof Patch.Fields fields) {
+            return List.of(fields.values());
+        }
+        return edit instanceof Edit.PutChildren all ? all.children() : List.of();
+    }
+}

@@ -1,0 +1,170 @@
+package io.revtree.service.shape;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ConfigChange;
+import io.revtree.Schema;
+import io.revtree.internal.proto.json.JsonCodec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The search of nodes for likely secrets that their schema does not mark. It judges each name once, however many nodes have it. Not
+ * thread-safe.
+ */
+public final class LikelySecretSearch {
+    private static final int TEXTS_KEPT_MAX = 100;
+
+    private final Schema schema;
+    private final Map<Descriptor, DataShape> shapes = new LinkedHashMap<>();
+    private final Map<Descriptor, List<FieldDescriptor>> searched = new HashMap<>();
+
+    /** Some texts of each place. Most places repeat a few values, which are judged once. */
+    private final IdentityHashMap<DataShape, Set<String>> judged = new IdentityHashMap<>();
+
+    /** The fields of the likely secrets, once they are judged. */
+    private final IdentityHashMap<DataShape, String> secrets = new IdentityHashMap<>();
+
+    /** A text, with the shape of its place. */
+    private record Found(DataShape shape, String text) {}
+
+    public LikelySecretSearch(Schema schema) {
+        this.schema = schema;
+    }
+
+    /** Adds a node with all that is below it. */
+    public void add(Message node) {
+        walk(node, shapeOf(node), (shape, text) -> {
+            if (isNew(text, shape)) {
+                SecretTexts.collect(text, shape.traits());
+            }
+        });
+    }
+
+    /** Judges the nodes that were added, and returns whether they have a likely secret. */
+    public boolean judge() {
+        shapes.forEach((type, shape) -> {
+            DataPlace place = new DataPlace("", List.of(InferredNames.snake(type.getName())), "");
+            LikelySecrets.mark(shape, place);
+            collect(shape, place);
+        });
+        return !secrets.isEmpty();
+    }
+
+    /** Returns the fields in which the change of a judged node brings a likely secret. */
+    public Stream<String> addedBy(ConfigChange change) {
+        Set<Found> added = secretsIn(change.after());
+        if (!added.isEmpty()) {
+            added.removeAll(secretsIn(change.before()));
+        }
+        return added.stream()
+                .map(found -> Objects.requireNonNull(secrets.get(found.shape())))
+                .distinct();
+    }
+
+    private Set<Found> secretsIn(@Nullable Message node) {
+        Set<Found> found = new LinkedHashSet<>();
+        if (node != null) {
+            walk(node, shapeOf(node), (shape, text) -> {
+                if (secrets.containsKey(shape)) {
+                    found.add(new Found(shape, text));
+                }
+            });
+        }
+        return found;
+    }
+
+    private DataShape shapeOf(Message node) {
+        return shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape());
+    }
+
+    /** Passes each text in a value to an action, with the shape of its place. */
+    private void walk(Object value, DataShape shape, BiConsumer<DataShape, String> texts) {
+        if (value instanceof Message message) {
+            walkMessage(message, shape, texts);
+        } else if (value instanceof List<?> list) {
+            shape.traits().add(ValueTrait.LIST);
+            list.forEach(element -> walk(element, shape.listElements(), texts));
+        } else if (value instanceof String text && !text.isEmpty()) {
+            texts.accept(shape, text);
+        }
+    }
+
+    private boolean isNew(String text, DataShape shape) {
+        Set<String> known = judged.computeIfAbsent(shape, unused -> new HashSet<>());
+        return known.size() >= TEXTS_KEPT_MAX || known.add(text);
+    }
+
+    private void walkMessage(Message message, DataShape shape, BiConsumer<DataShape, String> texts) {
+        boolean hasNames = JsonCodec.hasFieldsAsMembers(message.getDescriptorForType());
+        Map<String, Object> members = new LinkedHashMap<>();
+        for (FieldDescriptor field : searched.computeIfAbsent(message.getDescriptorForType(), this::unmarkedFields)) {
+            if (field.isRepeated() ? message.getRepeatedFieldCount(field) == 0 : !message.hasField(field)) {
+                continue;
+            }
+            Object value = message.getField(field);
+            if (field.isMapField()) {
+                walkMembers(entries(field, (List<?>) value), hasNames ? shape.member(field.getName()) : shape, texts);
+            } else if (hasNames) {
+                members.put(field.getName(), value);
+            } else {
+                walk(value, shape, texts); // free JSON or a wrapper
+            }
+        }
+        if (hasNames) {
+            walkMembers(members, shape, texts);
+        }
+    }
+
+    /** Returns the fields that can hold texts, and about which the owner has not decided. */
+    private List<FieldDescriptor> unmarkedFields(Descriptor type) {
+        return type.getFields().stream()
+                .filter(field -> field.getJavaType() == FieldDescriptor.JavaType.STRING
+                        || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                .filter(field -> !schema.isSecret(field) && !LikelySecrets.isNotSecret(field))
+                .toList();
+    }
+
+    private static Map<String, Object> entries(FieldDescriptor map, List<?> entries) {
+        List<FieldDescriptor> parts = map.getMessageType().getFields();
+        Map<String, Object> members = new LinkedHashMap<>();
+        for (Object each : entries) {
+            Message entry = (Message) each;
+            members.put(entry.getField(parts.get(0)).toString(), entry.getField(parts.get(1)));
+        }
+        return members;
+    }
+
+    private void walkMembers(Map<String, Object> members, DataShape shape, BiConsumer<DataShape, String> texts) {
+        shape.traits().add(ValueTrait.OBJECT);
+        members.forEach((name, value) -> walk(value, shape.member(name), texts));
+        LikelySecrets.markByContent(shape, name -> textOf(members.get(name)));
+    }
+
+    private static @Nullable String textOf(@Nullable Object value) {
+        if (value instanceof Message free
+                && free.getDescriptorForType().getFullName().equals("google.protobuf.Value")) {
+            return (String) free.getField(free.getDescriptorForType().findFieldByName("string_value"));
+        }
+        return value instanceof String text ? text : null;
+    }
+
+    private void collect(DataShape shape, DataPlace place) {
+        if (shape.has(ValueTrait.SECRET) && shape.has(ValueTrait.TEXT)) {
+            secrets.put(shape, place.path());
+        }
+        shape.members().forEach((name, member) -> collect(member, place.member(name)));
+        shape.items().forEach(item -> collect(item, place.item()));
+    }
+}
