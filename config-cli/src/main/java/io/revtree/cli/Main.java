@@ -1,6 +1,7 @@
 package io.revtree.cli;
 
 import io.revtree.cli.completion.CompletionCommand;
+import io.revtree.cli.format.FormatOption;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
 import io.revtree.cli.terminal.Terminal;
@@ -84,6 +85,7 @@ public final class Main {
         line.registerConverter(Long.class, text -> number(text, Long::parseLong));
         line.registerConverter(Style.Coloring.class, text -> choice(text, Style.Coloring.values()));
         line.registerConverter(CompletionCommand.Shell.class, text -> choice(text, CompletionCommand.Shell.values()));
+        line.registerConverter(FormatOption.Layout.class, text -> choice(text, FormatOption.Layout.values()));
         return line;
     }
 

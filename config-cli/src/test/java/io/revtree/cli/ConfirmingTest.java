@@ -364,6 +364,9 @@ class ConfirmingTest {
         assertThat(json.get("left").getAsDouble()).isGreaterThan(5 * 3600);
         assertThat(revtree.run("__complete", "--", "words", "confirm", "").lines())
                 .containsExactly(shortId(id));
+        assertThat(revtree.onTerminal().run("unconfirmed", "--color=never").out())
+                .matches("COMMIT {8}STATE +BRANCH  AUTHOR  MESSAGE\n" + shortId(id)
+                        + "  5h\\w* left  main    tester  .*\n");
     }
 
     @Test

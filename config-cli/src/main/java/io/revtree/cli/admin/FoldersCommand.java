@@ -5,7 +5,10 @@ import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.folder.FolderStatus;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,15 +39,20 @@ public final class FoldersCommand extends StoreCommand {
                 out.line("forgot the folder " + forget);
                 return;
             }
-            for (FolderStatus folder : tree.root().folders().list()) {
-                for (FolderStatus.Base base : folder.bases()) {
-                    out.line(folder.name() + " " + CommitLines.shortId(base.commit()) + " applied to " + base.branch());
-                }
-                Commit exported = folder.exported();
-                if (exported != null) {
-                    out.line(folder.name() + " " + CommitLines.shortId(exported) + " exported");
-                }
+            try (Table table = new Table(out, "FOLDER", "COMMIT", "STATE")) {
+                tree.root().folders().list().forEach(folder -> print(folder, table));
             }
+        }
+    }
+
+    private static void print(FolderStatus folder, Table table) {
+        Consumer<List<String>> row = cells -> table.line(String.join(" ", cells), cells);
+        for (FolderStatus.Base base : folder.bases()) {
+            row.accept(List.of(folder.name(), CommitLines.shortId(base.commit()), "applied to " + base.branch()));
+        }
+        Commit exported = folder.exported();
+        if (exported != null) {
+            row.accept(List.of(folder.name(), CommitLines.shortId(exported), "exported"));
         }
     }
 }

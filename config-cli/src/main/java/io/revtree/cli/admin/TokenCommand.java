@@ -3,6 +3,7 @@ package io.revtree.cli.admin;
 import io.revtree.cli.command.Subcommand;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.server.Role;
 import io.revtree.server.login.TokenLine;
 import io.revtree.server.login.TokenList;
@@ -109,13 +110,17 @@ public final class TokenCommand extends Subcommand {
     private void list(List<TokenLine> tokens, Path file, Output out) {
         Instant now = Instant.now();
         int width = tokens.stream().mapToInt(each -> each.name().length()).max().orElse(0);
-        for (TokenLine each : tokens) {
-            String expiry = each.expiry() == null
-                    ? "never expires"
-                    : (each.isExpired(now) ? "expired " : "expires ") + each.expiry();
-            String padded = each.name() + " ".repeat(width - each.name().length());
-            out.line(Text.plain(
-                    "%s  %-5s  %s%s".formatted(padded, word(each.role()), expiry, each.isOld() ? "  old" : "")));
+        try (Table table = new Table(out, "NAME", "ROLE", "EXPIRY")) {
+            for (TokenLine each : tokens) {
+                String expiry = (each.expiry() == null
+                                ? "never expires"
+                                : (each.isExpired(now) ? "expired " : "expires ") + each.expiry())
+                        + (each.isOld() ? "  old" : "");
+                String padded = each.name() + " ".repeat(width - each.name().length());
+                table.line(
+                        Text.plain("%s  %-5s  %s".formatted(padded, word(each.role()), expiry)),
+                        List.of(Text.plain(each.name()), word(each.role()), expiry));
+            }
         }
         out.flush();
         if (tokens.isEmpty()) {

@@ -6,6 +6,8 @@ import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Style;
+import io.revtree.cli.terminal.Table;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.text.Text;
 import io.revtree.status.Confirmations;
@@ -62,7 +64,7 @@ public final class UnconfirmedCommand extends DeadlineCommand {
                 if (waits) {
                     DeadlineStatus decided = await(tree, named(confirmations, commit));
                     if (isJson) {
-                        print(decided, out);
+                        printJson(decided, out);
                         out.flush();
                     }
                     notes(tree).conclude(decided);
@@ -82,23 +84,29 @@ public final class UnconfirmedCommand extends DeadlineCommand {
         if (selected.isEmpty()) {
             note("no commit waits for a confirmation");
         }
-        selected.forEach(status -> print(status, out));
+        if (isJson) {
+            selected.forEach(status -> printJson(status, out));
+        } else {
+            try (Table table = new Table(out, "COMMIT", "STATE", "BRANCH", "AUTHOR", "MESSAGE")) {
+                selected.forEach(status -> print(status, out.style(), table));
+            }
+        }
         out.flush();
     }
 
-    private void print(DeadlineStatus status, Output out) {
-        if (isJson) {
-            out.line(JsonLine.whole(line -> TreeJson.PLAIN.value(line, status)));
-            return;
-        }
-        out.line(DeadlineLines.line(status, out.style()));
+    private static void printJson(DeadlineStatus status, Output out) {
+        out.line(JsonLine.whole(line -> TreeJson.PLAIN.value(line, status)));
+    }
+
+    private static void print(DeadlineStatus status, Style style, Table table) {
+        table.line(DeadlineLines.line(status, style));
         if (status.reason() != null) {
-            out.line("  " + Text.plain(status.reason()));
+            table.line("  " + Text.plain(status.reason()));
         } else if (status.reconciler() != null) {
-            out.line("  confirmed once " + Text.plain(status.reconciler()) + " has applied it");
+            table.line("  confirmed once " + Text.plain(status.reconciler()) + " has applied it");
         }
         if (status.problem() != null) {
-            out.line("  the last attempt failed: " + Text.plain(status.problem()));
+            table.line("  the last attempt failed: " + Text.plain(status.problem()));
         }
     }
 

@@ -12,13 +12,12 @@ import java.util.stream.Collectors;
 public final class DeadlineLines {
 
     private static final int IDS_MAX = 5;
-    private static final int STATE_CHARS = 12;
 
     private DeadlineLines() {}
 
     /** Returns a line with the short id, state, branch, author and subject, separated by tabs. */
     public static String line(DeadlineStatus status, Style style) {
-        String state = style.column(state(status), STATE_CHARS);
+        String state = state(status);
         return String.join(
                 "\t",
                 style.id(CommitLines.shortId(status.commit())),

@@ -11,8 +11,6 @@ import java.util.function.UnaryOperator;
 /** Formats proposals and their states. */
 public final class ProposalLines {
 
-    private static final int STATE_CHARS = 8;
-
     private ProposalLines() {}
 
     /** Returns a line with the id, state, time, proposer, branch, target, title and any status, separated by tabs. */
@@ -20,7 +18,7 @@ public final class ProposalLines {
         return String.join(
                 "\t",
                 style.id(Long.toString(proposal.id())),
-                style.column(proposal.state().name().toLowerCase(Locale.ROOT), STATE_CHARS),
+                proposal.state().name().toLowerCase(Locale.ROOT),
                 style.time(proposal.time()),
                 Text.plain(proposal.proposer()),
                 Text.plain(proposal.branch()),

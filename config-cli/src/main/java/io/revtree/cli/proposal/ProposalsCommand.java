@@ -4,6 +4,7 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.json.TreeJson;
@@ -63,11 +64,12 @@ public final class ProposalsCommand extends ProposalCommand {
         if (selected.isEmpty()) {
             note(hasEnded ? "there are no proposals" : "no proposal is open");
         }
-        for (Proposal proposal : selected) {
-            out.line(
-                    isJson
-                            ? JsonLine.whole(line -> TreeJson.PLAIN.value(line, proposal))
-                            : ProposalLines.line(proposal, out.style()));
+        if (isJson) {
+            selected.forEach(proposal -> out.line(JsonLine.whole(line -> TreeJson.PLAIN.value(line, proposal))));
+            return;
+        }
+        try (Table table = new Table(out, "ID", "STATE", "TIME", "PROPOSER", "BRANCH", "INTO", "TITLE", "STATUS")) {
+            selected.forEach(proposal -> table.line(ProposalLines.line(proposal, out.style())));
         }
     }
 }

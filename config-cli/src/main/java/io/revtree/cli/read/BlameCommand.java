@@ -1,22 +1,29 @@
 package io.revtree.cli.read;
 
+import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.format.FormatOption;
+import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
+import io.revtree.cli.terminal.Table;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.service.TreeState;
+import io.revtree.service.json.OriginJson;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,6 +60,9 @@ public final class BlameCommand extends ReadCommand {
     @Mixin
     private EffectiveOption effective = new EffectiveOption();
 
+    @Mixin
+    private FormatOption format = new FormatOption();
+
     /** The commit of a line, and the leaves that the line stands for. */
     private record Origin(Commit commit, List<LeafOrigin> leaves) {
 
@@ -73,32 +83,59 @@ public final class BlameCommand extends ReadCommand {
         if (field != null && isWhole) {
             throw usage("--whole is for all fields of a node; leave out FIELD or --whole");
         }
+        List<LeafOrigin> ofField = field == null ? null : leavesOf(field, own, state);
+        if (format.isJson()) {
+            out.line(JsonLine.of(json -> write(json, state, ofField)));
+            return;
+        }
         Map<String, Origin> lines = new LinkedHashMap<>();
-        if (field == null) {
+        if (ofField == null) {
             addFields(state, lines);
         } else {
-            state.blame(path, FieldPath.parse(field), false)
-                    .forEach(leaf -> lines.put(leaf.field().toString(), new Origin(leaf.commit(), List.of(leaf))));
-            if (lines.isEmpty()) {
-                if (!effective.isGiven()) {
-                    EffectiveOption.noteUnset(own, path, field, this::note);
-                }
-                throw new CommandFault(
-                        path + " " + field + ": is unset; log " + path + " lists the commits that may have cleared it");
-            }
+            ofField.forEach(leaf -> lines.put(leaf.field().toString(), new Origin(leaf.commit(), List.of(leaf))));
         }
+        print(lines, state, out);
+    }
+
+    /** Returns the leaves at or below a field path, and refuses an unset field. */
+    private List<LeafOrigin> leavesOf(String named, TreeState own, TreeState state) {
+        List<LeafOrigin> leaves = state.blame(path, FieldPath.parse(named), false);
+        if (leaves.isEmpty()) {
+            if (!effective.isGiven()) {
+                EffectiveOption.noteUnset(own, path, named, this::note);
+            }
+            throw new CommandFault(
+                    path + " " + named + ": is unset; log " + path + " lists the commits that may have cleared it");
+        }
+        return leaves;
+    }
+
+    /** Returns all leaves of the node; null if only its fields are asked for. */
+    private @Nullable List<LeafOrigin> allLeaves(TreeState state) {
+        return isWhole && !effective.isGiven() ? null : state.blame(path, FieldPath.NODE, false);
+    }
+
+    private void write(JsonWriter json, TreeState state, @Nullable List<LeafOrigin> ofField) throws IOException {
+        Predicate<Commit> isInexact = commit -> state.isInexact(commit, false);
+        if (ofField == null) {
+            OriginJson.blame(json, state.blame(path, false, false), allLeaves(state), isInexact);
+        } else {
+            OriginJson.leaves(json, ofField, isInexact);
+        }
+    }
+
+    private void print(Map<String, Origin> lines, TreeState state, Output out) {
         Style style = out.style();
-        int width = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
         String heir = effective.isGiven() ? state.place(path).path().toString() : path;
-        int nodesWidth = lines.values().stream()
-                .mapToInt(origin -> origin.nodes(heir).length())
-                .max()
-                .orElse(0);
-        lines.forEach((value, origin) -> out.line(style.place(style.column(value, width)) + "\t"
-                + (effective.isGiven() ? style.column(origin.nodes(heir), nodesWidth) + "\t" : "")
-                + (state.isInexact(origin.commit(), false)
-                        ? CommitLines.inexactLine(origin.commit(), style)
-                        : CommitLines.line(origin.commit(), style))));
+        try (Table table = effective.isGiven()
+                ? new Table(out, "FIELD", "NODE", "COMMIT", "TIME", "AUTHOR", "MESSAGE")
+                : new Table(out, "FIELD", "COMMIT", "TIME", "AUTHOR", "MESSAGE")) {
+            lines.forEach((value, origin) -> table.line(style.place(value) + "\t"
+                    + (effective.isGiven() ? origin.nodes(heir) + "\t" : "")
+                    + (state.isInexact(origin.commit(), false)
+                            ? CommitLines.inexactLine(origin.commit(), style)
+                            : CommitLines.line(origin.commit(), style))));
+        }
     }
 
     private void addFields(TreeState state, Map<String, Origin> lines) {
@@ -109,7 +146,7 @@ public final class BlameCommand extends ReadCommand {
                         FieldValues.valuePath(type, name),
                         commit,
                         BinaryOperator.maxBy(Comparator.comparing(Commit::time))));
-        List<LeafOrigin> all = isWhole && !effective.isGiven() ? List.of() : state.blame(path, FieldPath.NODE, false);
+        List<LeafOrigin> all = Objects.requireNonNullElse(allLeaves(state), List.of());
         fields.forEach((name, commit) -> {
             FieldPath place = FieldPath.parse(name);
             List<LeafOrigin> leaves =

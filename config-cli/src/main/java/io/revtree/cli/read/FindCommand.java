@@ -5,6 +5,7 @@ import io.revtree.FoundNode;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TextMatches;
@@ -128,7 +129,9 @@ public final class FindCommand extends RevealingCommand {
                 throw usage(
                         "--text searches one place with everything below it; give a path without * and without FIELD=VALUE");
             }
-            printMatches(state, text, pattern == null ? "/" : pattern, out);
+            try (Table table = new Table(out, "PATH", "FIELD", "VALUE")) {
+                printMatches(state, text, pattern == null ? "/" : pattern, table);
+            }
             return;
         }
         if (pattern == null) {
@@ -154,9 +157,15 @@ public final class FindCommand extends RevealingCommand {
         UnaryOperator<FoundNode> shown = reveals() ? revealed(state, content, search) : UnaryOperator.identity();
         if (isTable) {
             TableExport table = new TableExport(state, pattern, columns, isNative(), () -> state.find(search));
-            table.write(
-                    shown,
-                    terminal().interactive() ? row -> out.line(Text.plain(row).stripTrailing()) : out::exact);
+            if (format == null && out.style().isForReader()) {
+                printColumns(table, shown, out);
+            } else {
+                table.write(
+                        shown,
+                        terminal().interactive()
+                                ? row -> out.line(Text.plain(row).stripTrailing())
+                                : out::exact);
+            }
             if (isNative() && table.hasGuardedCell()) {
                 note(
                         "cells that a spreadsheet would take for formulas begin with an added '; without --format csv, they are exact");
@@ -164,8 +173,17 @@ public final class FindCommand extends RevealingCommand {
             return;
         }
         JsonCodec codec = codec(tree, 0).asFile(false);
-        try (Stream<FoundNode> nodes = state.find(search)) {
-            nodes.map(shown).forEach(node -> out.line(node.path() + "\t" + codec.line(node.message())));
+        try (Stream<FoundNode> nodes = state.find(search);
+                Table table = new Table(out, "PATH", "FIELDS")) {
+            nodes.map(shown).forEach(node -> table.line(node.path() + "\t" + codec.line(node.message())));
+        }
+    }
+
+    private static void printColumns(TableExport export, UnaryOperator<FoundNode> shown, Output out) {
+        try (Table table =
+                new Table(out, export.headings().stream().map(Text::cell).toArray(String[]::new))) {
+            export.forEachRow(
+                    shown, cells -> table.line(cells.stream().map(Text::cell).collect(Collectors.joining("\t"))));
         }
     }
 
@@ -182,13 +200,13 @@ public final class FindCommand extends RevealingCommand {
         }
     }
 
-    private static void printMatches(TreeState state, String text, String path, Output out) {
+    private static void printMatches(TreeState state, String text, String path, Table table) {
         String after = null;
         do {
             TextMatches part = state.search(new TextSearch(text, path, after), MATCHES_AT_ONCE);
             part.items()
-                    .forEach(match ->
-                            out.line(match.path() + "\t" + Text.cell(match.field()) + "\t" + Text.cell(match.value())));
+                    .forEach(match -> table.line(
+                            match.path() + "\t" + Text.cell(match.field()) + "\t" + Text.cell(match.value())));
             after = part.after();
         } while (after != null);
     }

@@ -4,16 +4,22 @@ import io.revtree.Commit;
 import io.revtree.LogQuery;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.format.FormatOption;
+import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.service.TreeState;
+import io.revtree.service.json.OriginJson;
 import io.revtree.service.request.LogArguments;
 import io.revtree.service.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,7 +30,8 @@ import picocli.CommandLine.Parameters;
             "Print the commits, newest first.",
             "Each line has the first digits of the id, the time, the author and the first line of the message,"
                     + " separated by tabs. With a path, only commits that changed this node or the nodes below it are"
-                    + " printed. Without a path, an author or a message, a line that begins with -- shows where commits were pruned."
+                    + " printed. Without a path, an author or a message, a line that begins with -- shows where commits were pruned.",
+            "With --format json, each commit is one line of JSON."
         },
         footer = {
             "",
@@ -70,6 +77,9 @@ public final class LogCommand extends ReadCommand {
             description = "Print only commits up to a time, in the forms of --since. A day counts to its end.")
     private @Nullable String until;
 
+    @Mixin
+    private FormatOption format = new FormatOption();
+
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
         if (limit != null && limit < 0) {
@@ -79,17 +89,29 @@ public final class LogCommand extends ReadCommand {
                 .query(Instant.now())
                 .withMessage(message);
         // A reader of a part of the tree also has gaps where commits are hidden.
-        boolean showsGaps =
-                !TreeState.isPartial(state.commit()) && path == null && authors.isEmpty() && message == null;
+        boolean showsGaps = !format.isJson()
+                && !TreeState.isPartial(state.commit())
+                && path == null
+                && authors.isEmpty()
+                && message == null;
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
         List<String> inexact = new ArrayList<>();
         long next = -1; // expected sequence number if no commit was pruned; -1 if unknown
-        try (Stream<Commit> commits = state.log(query)) {
+        try (Stream<Commit> commits = state.log(query);
+                Table table = whole
+                        ? new Table(out, "COMMIT", "CONTENT", "TIME", "AUTHOR", "MESSAGE")
+                        : new Table(out, "COMMIT", "TIME", "AUTHOR", "MESSAGE")) {
             for (Commit commit : (Iterable<Commit>) commits.limit(most)::iterator) {
-                pruned(next - commit.sequence(), out);
-                out.line(whole ? CommitLines.longLine(commit, out.style()) : CommitLines.line(commit, out.style()));
-                if (path != null && state.isInexact(commit, true)) {
+                pruned(next - commit.sequence(), table::line);
+                boolean isInexact = path != null && state.isInexact(commit, true);
+                if (format.isJson()) {
+                    out.line(JsonLine.of(json -> OriginJson.commit(json, commit, isInexact)));
+                } else {
+                    table.line(
+                            whole ? CommitLines.longLine(commit, out.style()) : CommitLines.line(commit, out.style()));
+                }
+                if (isInexact) {
                     inexact.add(CommitLines.shortId(commit));
                 }
                 next = showsGaps ? commit.sequence() - 1 : -1;
@@ -105,7 +127,7 @@ public final class LogCommand extends ReadCommand {
             checkExists(state, path);
         }
         if (printed < most && next >= 0) {
-            pruned(next - sequenceBefore(state, query.since()), out);
+            pruned(next - sequenceBefore(state, query.since()), out::line);
         }
     }
 
@@ -119,9 +141,9 @@ public final class LogCommand extends ReadCommand {
         }
     }
 
-    private static void pruned(long count, Output out) {
+    private static void pruned(long count, Consumer<String> lines) {
         if (count > 0) {
-            out.line("-- " + Text.count(count, "commit was", "commits were") + " pruned here");
+            lines.accept("-- " + Text.count(count, "commit was", "commits were") + " pruned here");
         }
     }
 }

@@ -4,6 +4,7 @@ import io.revtree.Reference;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.service.TreeState;
 import io.revtree.service.text.Text;
 import java.util.function.Consumer;
@@ -31,8 +32,14 @@ public final class RefsCommand extends ReadCommand {
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
         checkExists(state, path);
+        try (Table table = new Table(out, "PATH", "FIELD", "TARGET")) {
+            print(state, table);
+        }
+    }
+
+    private void print(TreeState state, Table table) {
         Consumer<Reference> print = reference ->
-                out.line(reference.path() + "\t" + Text.cell(reference.field()) + "\t" + reference.target());
+                table.line(reference.path() + "\t" + Text.cell(reference.field()) + "\t" + reference.target());
         if (!state.schema().hasRules()) {
             note("this tree has no rules, so no field is a reference; schema --refers-to declares one");
         } else if (isOutgoing) {

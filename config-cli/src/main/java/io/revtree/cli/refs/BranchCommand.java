@@ -8,6 +8,7 @@ import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
+import io.revtree.cli.terminal.Table;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -70,8 +71,9 @@ public final class BranchCommand extends ServiceCommand {
             if (deleted != null || name != null || listsDeleted) {
                 throw usage("--ahead-behind only prints branches; leave out names, -d and --deleted");
             }
-            try (TreeConnection tree = openToRead()) {
-                printDivergence(tree, out);
+            try (TreeConnection tree = openToRead();
+                    Table table = new Table(out, "BRANCH", "AHEAD", "BEHIND", "STATE")) {
+                printDivergence(tree, table);
             }
             return;
         }
@@ -96,8 +98,11 @@ public final class BranchCommand extends ServiceCommand {
             if (deleted != null) {
                 service.deleteRef(RefKind.BRANCH, deleted, RefCondition.NONE);
             } else if (name == null) {
-                service.refs(RefKind.BRANCH)
-                        .forEach((branch, commit) -> out.line(branch + "\t" + CommitLines.line(commit, out.style())));
+                try (Table table = new Table(out, "BRANCH", "COMMIT", "TIME", "AUTHOR", "MESSAGE")) {
+                    service.refs(RefKind.BRANCH)
+                            .forEach((branch, commit) ->
+                                    table.line(branch + "\t" + CommitLines.line(commit, out.style())));
+                }
             } else if (service.ref(RefKind.TAG, name) != null) {
                 throw new CommandFault(
                         "'" + name + "' is a tag, and a branch cannot have the same name; choose another name");
@@ -107,12 +112,12 @@ public final class BranchCommand extends ServiceCommand {
         }
     }
 
-    private static void printDivergence(TreeConnection tree, Output out) {
+    private static void printDivergence(TreeConnection tree, Table table) {
         String base = tree.at(null).commit().id().toString();
         tree.service().refs(RefKind.BRANCH).forEach((branch, commit) -> {
             if (!branch.equals(tree.branch())) {
                 Divergence divergence = tree.service().divergence(commit.id().toString(), base);
-                out.line(branch + "\t" + divergence.ahead() + (divergence.isAheadExact() ? "" : "+") + " ahead\t"
+                table.line(branch + "\t" + divergence.ahead() + (divergence.isAheadExact() ? "" : "+") + " ahead\t"
                         + divergence.behind() + (divergence.isBehindExact() ? "" : "+") + " behind"
                         + (divergence.isMerged() ? "\tmerged" : ""));
             }
@@ -122,7 +127,9 @@ public final class BranchCommand extends ServiceCommand {
     private void printDeleted(TreeService service, Output out) {
         Set<String> taken = new HashSet<>(service.refs(RefKind.BRANCH).keySet());
         taken.addAll(service.refs(RefKind.TAG).keySet());
-        service.deletedBranches().forEach(branch -> out.line(line(branch, taken, out.style())));
+        try (Table table = new Table(out, "BRANCH", "COMMIT", "TIME", "AUTHOR", "MESSAGE", "TO RECOVER")) {
+            service.deletedBranches().forEach(branch -> table.line(line(branch, taken, out.style())));
+        }
     }
 
     private String line(DeletedBranch branch, Set<String> taken, Style style) {

@@ -5,6 +5,7 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -47,8 +48,10 @@ public final class TagCommand extends ServiceCommand {
             if (deleted != null) {
                 service.deleteRef(RefKind.TAG, deleted, RefCondition.NONE);
             } else if (name == null) {
-                service.refs(RefKind.TAG)
-                        .forEach((tag, commit) -> out.line(tag + "\t" + CommitLines.line(commit, out.style())));
+                try (Table table = new Table(out, "TAG", "COMMIT", "TIME", "AUTHOR", "MESSAGE")) {
+                    service.refs(RefKind.TAG)
+                            .forEach((tag, commit) -> table.line(tag + "\t" + CommitLines.line(commit, out.style())));
+                }
             } else if (service.ref(RefKind.BRANCH, name) != null) {
                 throw new CommandFault(
                         "'" + name + "' is a branch, and a tag cannot have the same name; choose another name");

@@ -55,13 +55,18 @@ public final class Output {
     public void line(String line) {
         watcher.accept(line);
         try {
-            writer.write(CONTROL.matcher(isForPeople ? Text.inStoredOrder(line) : line)
-                    .replaceAll(control ->
-                            "\\\\u%04x".formatted((int) control.group().charAt(0))));
+            writer.write(escaped(line));
             writer.write('\n');
         } catch (IOException e) {
             throw failed(e);
         }
+    }
+
+    /** Returns a text as a line shows it. */
+    String escaped(String text) {
+        return CONTROL.matcher(isForPeople ? Text.inStoredOrder(text) : text)
+                .replaceAll(
+                        control -> "\\\\u%04x".formatted((int) control.group().charAt(0)));
     }
 
     /** Writes data without an escape or a further line feed, for a file or a program. */

@@ -16,9 +16,6 @@ public final class Style implements ChangeLines.Highlighter {
     /** Style without colours and relative times. */
     static final Style PLAIN = new Style(false, null);
 
-    /** Widest relative time in practice, such as {@code 59 minutes ago}. */
-    private static final int AGE_CHARS = 14;
-
     private final boolean colored;
     private final @Nullable Instant now;
 
@@ -95,12 +92,12 @@ public final class Style implements ChangeLines.Highlighter {
     /** Returns a moment as a column of a line: relative to now for a person, otherwise exact. */
     public String time(Instant time) {
         String age = age(time);
-        return age == null ? time.toString() : column(age, AGE_CHARS);
+        return age == null ? time.toString() : age;
     }
 
-    /** Returns a text that is padded to the width of its column for a person. */
-    public String column(String text, int chars) {
-        return now == null ? text : text + " ".repeat(Math.max(0, chars - text.length()));
+    /** Returns whether a person reads the results at a terminal. */
+    public boolean isForReader() {
+        return now != null;
     }
 
     /** Returns how long ago a moment was, as {@code 3 minutes ago}; null in plain text. */

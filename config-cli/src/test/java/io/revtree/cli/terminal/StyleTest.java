@@ -60,8 +60,9 @@ class StyleTest {
         revtree.onTerminal();
         assertThat(revtree.run("diff", "main~1", "main").out()).contains(ESCAPE + "31m5", ESCAPE + "32m6");
         for (String[] command : new String[][] {{"log"}, {"blame", "/devices/olt-1"}}) {
-            assertThat(revtree.run(command).lines())
-                    .allMatch(line -> line.contains(ESCAPE) && line.matches(".*\t(just now|\\d+ \\w+s ago) *\t.*"));
+            assertThat(revtree.run(command).lines().stream().skip(1))
+                    .isNotEmpty()
+                    .allMatch(line -> line.contains(ESCAPE) && line.matches(".*  (just now|\\d+ \\w+s ago)  .*"));
         }
         assertThat(revtree.run("watch", "/**", "--from", "main~1", "-n", "1").out())
                 .matches("(?s).*\"time\":\"20[^\"]*Z\",\"age\":\"(just now|\\d+ \\w+s ago)\".*");

@@ -51,8 +51,7 @@ public final class HistoryResource {
             out.name("commits").beginArray();
             for (Commit commit : page.commits()) {
                 out.beginObject();
-                TreeJson.PLAIN.members(out, commit);
-                OriginJson.mark(out, path != null && state.isInexact(commit, true));
+                OriginJson.commit(out, commit, path != null && state.isInexact(commit, true));
                 if (shown > 0) {
                     TreeJson.schemaChanges(out, call.tree().schemaChanges(commit));
                     json.member(out, "changes", call.tree().summary(commit, path, shown));
@@ -139,12 +138,7 @@ public final class HistoryResource {
         }
         SortedMap<String, Commit> fields = state.blame(path, isFirstParent, hasCleared);
         List<LeafOrigin> leaves = hasLeaves ? state.blame(path, FieldPath.NODE, isFirstParent) : null;
-        return Reply.object(out -> {
-            OriginJson.commits(out, "fields", fields, isInexact);
-            if (leaves != null) {
-                OriginJson.leaves(out, leaves, isInexact);
-            }
-        });
+        return Reply.object(out -> OriginJson.blame(out, fields, leaves, isInexact));
     }
 
     /** Answers whether the commit of a transaction has landed. */

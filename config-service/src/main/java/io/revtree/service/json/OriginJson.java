@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Writer of the members of answers that attribute changes to commits. */
 public final class OriginJson {
@@ -16,6 +17,16 @@ public final class OriginJson {
     public static final String INEXACT = "inexact";
 
     private OriginJson() {}
+
+    /** Writes the members of the blame of a node: {@code fields}, and those of {@link #leaves} unless the leaves are null. */
+    public static void blame(
+            JsonWriter out, Map<String, Commit> fields, @Nullable List<LeafOrigin> leaves, Predicate<Commit> isInexact)
+            throws IOException {
+        commits(out, "fields", fields, isInexact);
+        if (leaves != null) {
+            leaves(out, leaves, isInexact);
+        }
+    }
 
     /** Writes the members {@code leaves} and {@code commits} of a blame. Each commit stands once, however many leaves it has set. */
     public static void leaves(JsonWriter out, List<LeafOrigin> origins, Predicate<Commit> isInexact)
@@ -38,20 +49,25 @@ public final class OriginJson {
     }
 
     /** Writes a member with commits by names. */
-    public static void commits(JsonWriter out, String member, Map<String, Commit> commits, Predicate<Commit> isInexact)
+    private static void commits(JsonWriter out, String member, Map<String, Commit> commits, Predicate<Commit> isInexact)
             throws IOException {
         out.name(member).beginObject();
         for (Map.Entry<String, Commit> entry : commits.entrySet()) {
             out.name(entry.getKey()).beginObject();
-            TreeJson.PLAIN.members(out, entry.getValue());
-            mark(out, isInexact.test(entry.getValue()));
+            commit(out, entry.getValue(), isInexact.test(entry.getValue()));
             out.endObject();
         }
         out.endObject();
     }
 
+    /** Writes the members of a commit into an open object. */
+    public static void commit(JsonWriter out, Commit commit, boolean isInexact) throws IOException {
+        TreeJson.PLAIN.members(out, commit);
+        mark(out, isInexact);
+    }
+
     /** Marks the open object if it is an inexact origin. */
-    public static void mark(JsonWriter out, boolean isInexact) throws IOException {
+    private static void mark(JsonWriter out, boolean isInexact) throws IOException {
         if (isInexact) {
             out.name(INEXACT).value(true);
         }

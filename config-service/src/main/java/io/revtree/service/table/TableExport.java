@@ -174,6 +174,18 @@ public final class TableExport {
         }
     }
 
+    /** Returns the names of the columns. */
+    public List<String> headings() {
+        return List.copyOf(headings);
+    }
+
+    /** Passes the cells of each row to a consumer, for another layout than CSV. */
+    public void forEachRow(UnaryOperator<FoundNode> shown, Consumer<List<String>> row) {
+        try (Stream<FoundNode> all = nodes.get()) {
+            all.map(shown).map(this::cells).forEachOrdered(row);
+        }
+    }
+
     /** Returns whether a written cell has got an apostrophe, which only spreadsheets and an import remove. */
     public boolean hasGuardedCell() {
         return hasGuardedCell;
