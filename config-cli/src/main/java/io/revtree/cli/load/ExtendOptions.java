@@ -7,6 +7,7 @@ import io.revtree.cli.infer.GuessOptions;
 import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.proto.SealWithFile;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.StepProgress;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.service.text.Text;
@@ -61,7 +62,11 @@ final class ExtendOptions {
             Schema stored,
             Terminal terminal,
             Function<ExtendedSchema, List<String>> migration) {
-        ExtendedSchema extended = input.schema(new SchemaExtender(stored, guesses, tables, terminal), path);
+        ExtendedSchema extended;
+        try (StepProgress progress = new StepProgress(terminal)) {
+            progress.begin("inferring the schema");
+            extended = input.schema(new SchemaExtender(stored, guesses, tables, terminal), path);
+        }
         extended.printNotes(terminal);
         if (extended.needsMigration()) {
             terminal.errorLine("revtree: these commands convert the stored values:");

@@ -105,6 +105,7 @@ public final class ImportCommand extends CommitCommand {
     private ExtendOptions extension = new ExtendOptions();
 
     private final InputFindings findings = new InputFindings();
+    private final ImportProgress progress = new ImportProgress();
     private final Set<String> withMarkup = new LinkedHashSet<>();
     private @Nullable ImportInput input;
 
@@ -208,7 +209,9 @@ public final class ImportCommand extends CommitCommand {
     /** Writes the input, and names the places of the secrets that cannot be sealed. */
     private Outcome put(ImportInput given, String place, ImportTarget target) {
         Schema schema = target.state().schema();
-        return given.put(
+        return progress.put(
+                terminal(),
+                given,
                 place,
                 new ImportTarget(
                         target.state(),

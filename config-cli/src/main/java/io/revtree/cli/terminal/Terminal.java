@@ -32,6 +32,7 @@ public record Terminal(
         boolean interactive) {
 
     private static final Path STDOUT = Path.of("/proc/self/fd/1");
+    private static final Path STDERR = Path.of("/proc/self/fd/2");
     private static final Pattern DEVICE = Pattern.compile(".*/(pts/\\d+|tty\\w*|console)");
 
     public Terminal(InputStream in, OutputStream out, OutputStream err, Map<String, String> environment) {
@@ -46,7 +47,7 @@ public record Terminal(
                 new FileOutputStream(FileDescriptor.err),
                 System.getenv(),
                 Duration.ofSeconds(2),
-                isStdoutTerminal());
+                isTerminal(STDOUT));
     }
 
     /** Prints one line on stderr. */
@@ -118,10 +119,15 @@ public record Terminal(
                 && !environment.getOrDefault("TERM", "dumb").equals("dumb");
     }
 
-    private static boolean isStdoutTerminal() {
+    /** Returns whether stderr is a terminal, as it is in {@code id=$(revtree import FILE)}. */
+    public boolean showsErrors() {
+        return isOfProcess() ? isTerminal(STDERR) : interactive;
+    }
+
+    private static boolean isTerminal(Path stream) {
         try {
-            // Linux tells this for stdout alone, and in a tenth of the time that the JDK needs for a Console.
-            return DEVICE.matcher(Files.readSymbolicLink(STDOUT).toString()).matches();
+            // Linux tells this for each stream, and in a tenth of the time that the JDK needs for a Console.
+            return DEVICE.matcher(Files.readSymbolicLink(stream).toString()).matches();
         } catch (IOException | UnsupportedOperationException e) {
             return isConsoleTerminal();
         }
