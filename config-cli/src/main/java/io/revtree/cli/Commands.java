@@ -18,6 +18,7 @@ import io.revtree.cli.admin.schema.MigrateCommand;
 import io.revtree.cli.admin.schema.RekeyCommand;
 import io.revtree.cli.admin.schema.SchemaCommand;
 import io.revtree.cli.agent.AgentCommand;
+import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.completion.CompleteCommand;
 import io.revtree.cli.completion.CompletionCommand;
 import io.revtree.cli.confirm.ConfirmCommand;
@@ -29,6 +30,7 @@ import io.revtree.cli.infer.InferCommand;
 import io.revtree.cli.load.ImportCommand;
 import io.revtree.cli.login.LoginCommand;
 import io.revtree.cli.login.LogoutCommand;
+import io.revtree.cli.login.WhoamiCommand;
 import io.revtree.cli.plan.ApplyCommand;
 import io.revtree.cli.plan.PlanCommand;
 import io.revtree.cli.proposal.ApproveCommand;
@@ -142,7 +144,8 @@ final class Commands {
                     .with("token", TokenCommand.class)
                     .with("access", AccessCommand.class)
                     .with("login", LoginCommand.class)
-                    .with("logout", LogoutCommand.class),
+                    .with("logout", LogoutCommand.class)
+                    .with("whoami", WhoamiCommand.class),
             new Group("Maintenance")
                     .with("backup", BackupCommand.class)
                     .with("copy", CopyCommand.class)
@@ -163,6 +166,14 @@ final class Commands {
         }
         all.put(CompleteCommand.NAME, CompleteCommand.class);
         return all;
+    }
+
+    /** Returns the error for a word that is not a command. */
+    static String unknown(String word) {
+        List<String> names = GROUPS.stream()
+                .flatMap(group -> group.commands().keySet().stream())
+                .toList();
+        return "there is no command " + word + NearMatches.suggestion(word, names);
     }
 
     /** Returns the list for the top-level help. The summary of a command is the first line of its description. */

@@ -100,7 +100,7 @@ final class ErrorReporter {
             if (unmatched.isUnknownOption()) {
                 return "there is no option " + first;
             }
-            return command ? "there is no command " + first : "the argument \"" + first + "\" is one too many";
+            return command ? Commands.unknown(first) : "the argument \"" + first + "\" is one too many";
         }
         return message.replaceFirst("^Error: ", "");
     }

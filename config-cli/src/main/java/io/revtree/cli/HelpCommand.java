@@ -24,7 +24,7 @@ final class HelpCommand implements Runnable {
         CommandLine all = spec.parent().commandLine();
         CommandLine meant = command == null ? all : all.getSubcommands().get(command);
         if (meant == null) {
-            throw new ParameterException(spec.commandLine(), "there is no command " + command);
+            throw new ParameterException(spec.commandLine(), Commands.unknown(String.valueOf(command)));
         }
         meant.usage(all.getOut());
     }

@@ -72,6 +72,7 @@ class UsageTest {
                 "rollout",
                 "login",
                 "logout",
+                "whoami",
                 "access",
                 "keygen",
                 "rekey",

@@ -69,7 +69,7 @@ class ShellParityTest {
             "commenting",
             "confirming");
 
-    /** The commands that need the store itself, or no tree at all. */
+    /** The commands that need the store itself, or no tree at all, or that describe the door. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
             "infer",
             "init",
@@ -79,6 +79,7 @@ class ShellParityTest {
             "token",
             "login",
             "logout",
+            "whoami",
             "access",
             "keygen",
             "rekey",

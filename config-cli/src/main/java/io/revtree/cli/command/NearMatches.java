@@ -11,6 +11,7 @@ import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.RefKind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Adds "did you mean" to the error for a mistyped key, branch or tag. The library does not, because programs catch these errors in
- * their normal flow. The candidates come from ordinary requests of the caller, so a suggestion shows nothing that rights hide.
+ * Adds "did you mean" to the error for a mistyped command, key, branch or tag. The library does not, because programs catch these
+ * errors in their normal flow. The candidates come from ordinary requests of the caller, so a suggestion shows nothing that rights hide.
  */
-final class NearMatches {
+public final class NearMatches {
 
     private static final int CANDIDATES_MAX = 2_000;
 
@@ -34,6 +35,12 @@ final class NearMatches {
     private static final Set<String> REVISION_LABELS = Set.of("REV", "COMMIT", "FROM", "TO");
 
     private NearMatches() {}
+
+    /** Returns the end of the error for a word that is none of the names; empty if no name is near. */
+    public static String suggestion(String typed, Collection<String> names) {
+        String near = Misspelling.nearest(typed, names);
+        return near == null ? "" : "; did you mean " + near + "?";
+    }
 
     /**
      * Returns the error of a command with a near match in its message, or the same error if there is no match.

@@ -5,6 +5,7 @@ import io.revtree.cli.credentials.SavedLogin;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.TreeHead;
 import io.revtree.service.client.Credentials;
+import io.revtree.service.client.LoginRoutes;
 import io.revtree.service.client.ServerClient;
 import io.revtree.service.value.Arguments;
 import io.revtree.store.StoreUrl;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The address of a tree behind a server, with the token that is the login there. */
-final class ServerAddress implements TreeAddress {
+public final class ServerAddress implements TreeAddress {
 
     private final String url;
     private final @Nullable String tokenFile;
@@ -49,6 +50,22 @@ final class ServerAddress implements TreeAddress {
             credentials = given != null ? given : new SavedLogin(url, terminal, InstantSource.system());
         }
         return credentials;
+    }
+
+    /** Asks the server for the owner of the token, which works without any rights. */
+    public LoginRoutes.Caller caller() {
+        return new LoginRoutes(url).caller(credentials());
+    }
+
+    /** Returns the means of the login in words. */
+    public String login() {
+        if (credentials().token() == null) {
+            return StoreUrl.parse(url).optionNames().contains("cert") ? "the client certificate" : "none";
+        }
+        if (credentials() instanceof SavedLogin) {
+            return "the token of revtree login";
+        }
+        return "the token in " + (tokenFile == null ? "REVTREE_TOKEN" : tokenFile);
     }
 
     @Override

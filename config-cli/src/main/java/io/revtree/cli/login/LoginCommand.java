@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,15 +57,20 @@ public final class LoginCommand extends ServerLoginCommand {
 
         LoginRoutes.Caller caller = routes.caller(new FirstToken(login));
         file.locked(() -> file.write(login));
-        String name = IssuerClient.quote(caller.name());
         landed("the login is saved");
-        out.line("logged in at " + routes.server() + " as " + name);
+        out.line("logged in at " + routes.server() + " as " + IssuerClient.quote(caller.name()));
         out.flush();
+        noteRights(caller, this::note);
+    }
+
+    /** Tells why a caller may have too few rights. */
+    static void noteRights(LoginRoutes.Caller caller, Consumer<String> notes) {
         String warning = caller.warning();
         if (warning != null) {
-            note(IssuerClient.quote(warning));
+            notes.accept(IssuerClient.quote(warning));
         } else if (!caller.hasRights()) {
-            note("no rule grants " + name + " anything; ask an admin of the server for one in its access file");
+            notes.accept("no rule grants " + IssuerClient.quote(caller.name())
+                    + " anything; ask an admin of the server for one in its access file");
         }
     }
 

@@ -1,4 +1,4 @@
-/** The commands that begin and end a login at a server, by the device flow of OAuth. */
+/** The commands that begin, show and end a login at a server. A login uses the device flow of OAuth. */
 @NullMarked
 package io.revtree.cli.login;
 

@@ -2,11 +2,16 @@ package io.revtree.cli.status;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
 import io.revtree.cli.command.Author;
+import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.terminal.Table;
+import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.service.text.Text;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
@@ -38,6 +43,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class RolloutCommand extends ReconcilerCommand {
 
+    private static final List<String> ACTIONS = List.of("next", "stop", "now");
+
     @Parameters(index = "0", paramLabel = "RECONCILER", description = "The name of the reconciler.")
     private String name = "";
 
@@ -62,14 +69,14 @@ public final class RolloutCommand extends ReconcilerCommand {
 
     @Override
     protected void run(Output out) {
-        if ((action != null && !List.of("next", "stop", "now").contains(action))
-                || (path != null && !"now".equals(action))
-                || (number != null && !"next".equals(action))) {
-            throw usage("after the name, write nothing, or next [--number N], or stop, or now [PATH]");
+        String unknown = action == null || ACTIONS.contains(action) ? null : action;
+        if (unknown != null || (path != null && !"now".equals(action)) || (number != null && !"next".equals(action))) {
+            throw usage("after the name, write nothing, or next [--number N], or stop, or now [PATH]"
+                    + (unknown == null ? "" : NearMatches.suggestion(unknown, ACTIONS)));
         }
         try (TreeConnection tree = action == null ? openToRead() : openToWrite(author)) {
             Reconcilers reconcilers = tree.service().reconcilers();
-            ReconcilerStatus status = named(reconcilers, name);
+            ReconcilerStatus status = status(reconcilers);
             Rollouts rollouts = status.rollouts();
             if (rollouts == null) {
                 throw new CommandFault("the reconciler " + name + " has no waves; start it with --waves");
@@ -89,6 +96,18 @@ public final class RolloutCommand extends ReconcilerCommand {
         }
     }
 
+    /** Returns the status of the reconciler. An unknown name may be an action whose reconciler was left out. */
+    private ReconcilerStatus status(Reconcilers reconcilers) {
+        try {
+            return named(reconcilers, name);
+        } catch (ReconcilerException e) {
+            String near = FaultKind.of(e) == FaultKind.NOT_FOUND ? Misspelling.nearest(name, ACTIONS) : null;
+            throw near == null
+                    ? e
+                    : new CommandFault(e.getMessage() + "; did you mean rollout RECONCILER " + near + "?", e);
+        }
+    }
+
     private void next(Reconcilers reconcilers, List<Rollout> open) {
         Rollout chosen = open.stream()
                 .filter(each -> number == null || each.number() == number)
@@ -104,10 +123,12 @@ public final class RolloutCommand extends ReconcilerCommand {
         FreedTargets targets = tree.service().reconcilers().free(name, Objects.requireNonNullElse(path, "/"));
         note(Text.count(targets.freed(), "held target is", "held targets are") + " free"
                 + (targets.commits().isEmpty() ? "" : "; these commits come along:"));
-        for (CommitId id : targets.commits()) {
-            Commit commit = tree.at(id.toString()).commit();
-            out.line(CommitLines.shortId(commit) + "\t" + Text.plain(commit.author()) + "\t"
-                    + Text.plain(commit.message().lines().findFirst().orElse("")));
+        try (Table table = new Table(out, "COMMIT", "AUTHOR", "MESSAGE")) {
+            for (CommitId id : targets.commits()) {
+                Commit commit = tree.at(id.toString()).commit();
+                table.line(CommitLines.shortId(commit) + "\t" + Text.plain(commit.author()) + "\t"
+                        + Text.plain(commit.message().lines().findFirst().orElse("")));
+            }
         }
         if (!targets.isComplete()) {
             out.flush();

@@ -46,6 +46,10 @@ class CompletionTest {
         assertThat(complete("plan", "con")).containsExactly(":files");
         assertThat(complete("apply", "con")).containsExactly(":files");
         assertThat(complete("plan", "config", "--format", "")).containsExactly("text", "markdown");
+        assertThat(complete("who")).containsExactly("whoami");
+        assertThat(complete("log", "--format", "")).containsExactly("text", "json");
+        assertThat(complete("blame", "/", "--format=j")).containsExactly("--format=json");
+        assertThat(complete("access", "")).containsExactly("check");
         assertThat(complete("help", "he")).containsExactly("help");
         assertThat(complete("get", "--de")).containsExactly("--depth", "--deep");
         assertThat(complete("get", "/", "--color=a")).containsExactly("--color=always", "--color=auto");

@@ -179,6 +179,21 @@ class LoginTest {
     }
 
     @Test
+    void whoamiNamesTheIssuerAndWarnsOfMissingRights() {
+        revtree.run("whoami").fails(3, "needs a login");
+        logIn("anna", "netops");
+        revtree.run("whoami")
+                .prints("name   corp:anna", "role   write", "login  the token of revtree login, issued by corp");
+
+        logIn("ben");
+        CommandLineRun.Result ben = revtree.run("whoami");
+
+        assertThat(ben.code()).isZero();
+        assertThat(ben.out()).startsWith("name   corp:ben\n");
+        assertThat(ben.err()).contains("no rule grants corp:ben anything");
+    }
+
+    @Test
     void aGivenTokenWinsOverTheLogin() {
         revtree.with("REVTREE_TOKEN", issuer.token("carl", "netops"));
         assertThat(logIn("anna", "netops").err()).contains("REVTREE_TOKEN is set");

@@ -31,11 +31,17 @@ public final class LoginRoutes {
      * The owner of a token, as the server sees it.
      *
      * @param name the author of its commits
+     * @param role read, write or admin
+     * @param issuer the name of its issuer; null for the server's own tokens
      * @param hasRights whether a rule grants it anything
      * @param warning the reason for which it may have too few rights; null if none is known
      */
     public record Caller(
-            String name, boolean hasRights, @Nullable String warning) {}
+            String name,
+            String role,
+            @Nullable String issuer,
+            boolean hasRights,
+            @Nullable String warning) {}
 
     private final ServerUrl address;
 
@@ -84,6 +90,8 @@ public final class LoginRoutes {
                         ApiRequest.get("/v1/caller"),
                         caller -> new Caller(
                                 Answers.text(caller, "name"),
+                                Answers.text(caller, "role"),
+                                caller.has("issuer") ? Answers.text(caller, "issuer") : null,
                                 !caller.has("has_rights")
                                         || caller.get("has_rights").getAsBoolean(),
                                 caller.has("warning") ? Answers.text(caller, "warning") : null));

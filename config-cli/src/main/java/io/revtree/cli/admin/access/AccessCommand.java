@@ -3,6 +3,7 @@ package io.revtree.cli.admin.access;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
+import io.revtree.cli.command.NearMatches;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
@@ -48,9 +49,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class AccessCommand extends ServiceCommand {
 
-    @Parameters(index = "0", paramLabel = "check", description = "The action; there is no other.")
-    private String action = "";
-
     @Parameters(index = "1", paramLabel = "FILE", description = "The access file.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
@@ -73,6 +71,15 @@ public final class AccessCommand extends ServiceCommand {
 
     @Option(names = "--no-schema", description = "Check without a tree. A pattern can then be wrong and pass.")
     private boolean withoutSchema;
+
+    /** Refuses another action at once, before picocli misses the file. */
+    @Parameters(index = "0", paramLabel = "check", description = "The action; there is no other.")
+    void setAction(String action) {
+        if (!action.equals("check")) {
+            String near = NearMatches.suggestion(action, List.of("check"));
+            throw usage("there is no action " + action + (near.isEmpty() ? "; write revtree access check FILE" : near));
+        }
+    }
 
     @Override
     protected void run(Output out) {
@@ -126,9 +133,6 @@ public final class AccessCommand extends ServiceCommand {
     }
 
     private void checkArguments() {
-        if (!action.equals("check")) {
-            throw usage("there is no action " + action + "; write revtree access check FILE");
-        }
         if (path != null && !caller.isGiven()) {
             throw usage("the caller is missing; add --who, such as --who token:anna");
         }
