@@ -41,6 +41,7 @@ class ReadmeTest {
         revtree.file("config/devices/olt-01.yaml", "vlan: 20\nmtu: 1500\n");
         revtree.run("set", "/devices/olt-02", "mtu=9000").commit();
 
+        revtree.onTerminal().with("NO_COLOR", "1");
         String shown = block("console");
         String session = shown.lines()
                 .filter(line -> line.startsWith("$ "))
@@ -74,7 +75,9 @@ class ReadmeTest {
     }
 
     private static String withoutIdAndTime(String text) {
-        return text.replaceAll("[0-9a-f]{64}", "ID").replaceAll("\t[0-9a-f]{12}\t[^\t]+\t", "\tID\tTIME\t");
+        return text.replaceAll("[0-9a-f]{64}", "ID")
+                .replaceAll("[0-9a-f]{12}  (just now|\\d+ \\w+ ago)", "ID  TIME")
+                .replaceAll("  +", "  ");
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows {@code docs/tutorial.md} with the unpacked archive, in one shell for each of its terminals, and compares the
- * output of every command with the page. Only commit ids, times, tokens and the port may differ.
+ * output of every command with the page. Only commit ids, times, tokens, the port and the layout for a terminal may differ.
  */
 class TutorialIT {
 
@@ -36,9 +36,15 @@ class TutorialIT {
     private static final Pattern COMMIT_ID = Pattern.compile("\\b(?:[0-9a-f]{64}|[0-9a-f]{12})\\b");
     private static final Pattern TOKEN = Pattern.compile("(?<=revtree_|login\\?code=)[\\w-]{43}");
 
-    /** The page shows times as a terminal does, relative and padded; a pipe gets exact times. */
+    /** The page shows times as a terminal does, relative; a pipe gets exact times. */
     private static final Pattern TIME =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|(?:just now|\\d+ (?:seconds|minutes) ago) *");
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|(?:just now|\\d+ (?:seconds|minutes) ago)");
+
+    /** The lines that only a terminal gets: the headings of a list, and the summary of an import. */
+    private static final Pattern TERMINAL_LINE = Pattern.compile("(?m)^([A-Z]+(  +[A-Z]+)+|revtree: imported .* s)\\n");
+
+    /** The gap between two columns: spaces on a terminal, and a tab in a pipe. */
+    private static final Pattern GAP = Pattern.compile("(?<=\\S)(\\t|  +)");
 
     private final Map<String, Terminal> terminals = new HashMap<>();
     private final Map<String, Integer> commitsOnPage = new HashMap<>();
@@ -123,6 +129,7 @@ class TutorialIT {
     private static String normalize(String output, Map<String, Integer> commits) {
         String text = TOKEN.matcher(output).replaceAll("<token>");
         text = TIME.matcher(text).replaceAll("<time>");
+        text = GAP.matcher(TERMINAL_LINE.matcher(text).replaceAll("")).replaceAll("<gap>");
         return COMMIT_ID.matcher(text).replaceAll(id -> {
             int number = commits.computeIfAbsent(id.group().substring(0, SHORT_ID_DIGITS), unused -> commits.size());
             return "<commit " + number + ", " + id.group().length() + " digits>";
