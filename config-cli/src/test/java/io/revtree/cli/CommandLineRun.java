@@ -221,9 +221,9 @@ public final class CommandLineRun {
             assertThat(out).as(command).matches("[0-9a-f]{64}\n");
             assertThat(err)
                     .as(command)
-                    .hasLineCount(1)
-                    .startsWith("revtree: removed ")
-                    .endsWith("revtree revert " + out);
+                    .hasLineCount(2)
+                    .startsWith("revtree: this change removes ")
+                    .endsWith("[removes-nodes]\n  revtree revert " + out.substring(0, 12) + "\n");
             List.of(parts).forEach(part -> assertThat(err).contains(part));
         }
 

@@ -84,10 +84,10 @@ class GuessOptionsTest {
         revtree.file("t.csv", "Name,Serial No.\na,ftp://u:hunter2@host");
 
         assertThat(revtree.run("import", directory, "/d").err())
-                .contains(": env.DB_PASSWORD, free.v[*].value;")
+                .contains(": /d/a env.DB_PASSWORD, /d/a free.v[*].value;")
                 .doesNotContain("hunter2");
         assertThat(revtree.run("import", table, "/t").err())
-                .contains("plain text: serial_no;")
+                .contains("plain text: /t/a serial_no;")
                 .doesNotContain("hunter2");
     }
 }

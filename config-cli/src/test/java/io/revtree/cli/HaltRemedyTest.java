@@ -115,7 +115,7 @@ class HaltRemedyTest {
             succeed("ben", "set /devices/olt-1 vlan=8 --propose");
             String change = succeed("anna", "proposals 1").replaceFirst("(?s).*\nchange (\\w+).*", "$1");
             succeed("anna", "approve 1 --expect " + change);
-            assertThat(as("ben").run("land", "1").err()).contains("held at 1 target", ": revtree revert ", bad);
+            assertThat(as("ben").run("land", "1").err()).contains("held at 1 target", "\n  revtree revert ", bad);
         }
     }
 

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -55,9 +57,14 @@ class ImportProgressTest {
     }
 
     @Test
-    void aLongImportInAScriptHasTheSummaryAlone() {
+    void aLargeImportInAScriptHasTheSummaryAlone() {
         revtree.withConstantProgress();
-        assertThat(notes("import", file)).containsExactly("imported 6 nodes in N s");
+        String many = IntStream.range(0, 10_000)
+                .mapToObj(i -> "{\"id\": \"d" + i + "\"}")
+                .collect(Collectors.joining(",", "[", "]"));
+
+        assertThat(notes("import", revtree.file("many.json", many).toString(), "/adapters"))
+                .containsExactly("imported 10000 nodes in N s");
     }
 
     @Test

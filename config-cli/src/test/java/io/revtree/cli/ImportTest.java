@@ -32,13 +32,13 @@ class ImportTest {
         assertThat(preview.out().lines()).hasSize(3).contains("~ /devices/olt-1/ports/10 label: \"b\" -> \"c\"");
         revtree.run("ls", "/devices/olt-1/ports").prints("1", "2", "10");
         revtree.runWith(ports, "import", "-", "/devices/olt-1/ports")
-                .removesNodes("1 node ", "(/devices/olt-1/ports/1)");
+                .removesNodes("1 node ", ": /devices/olt-1/ports/1;");
         revtree.run("ls", "/devices/olt-1/ports").prints("2", "3", "10");
         assertThat(revtree.run("diff", "main~1", "main").lines())
                 .isEqualTo(preview.out().lines().toList());
         importYaml("[{text: only}]", "/notes").commit();
         revtree.run("get", "/notes").prints("{\"text\":\"only\"}");
-        importYaml("[]", "/devices").removesNodes("and others");
+        importYaml("[]", "/devices").removesNodes("5 nodes");
         revtree.run("ls", "/devices").prints();
     }
 
@@ -47,8 +47,8 @@ class ImportTest {
         IntFunction<String> devices = vlan -> IntStream.range(0, 2_100)
                 .mapToObj(i -> "- {id: d" + i + ", vlan: " + vlan + "}\n")
                 .collect(Collectors.joining());
-        importYaml(devices.apply(1) + "- id: newest", "/devices").removesNodes("and others");
-        importYaml(devices.apply(2), "/devices").removesNodes("removed 1 node ", "(/devices/newest)");
+        importYaml(devices.apply(1) + "- id: newest", "/devices").removesNodes("5 nodes");
+        importYaml(devices.apply(2), "/devices").removesNodes("removes 1 node ", ": /devices/newest;");
     }
 
     @Test

@@ -428,8 +428,7 @@ class InferExtendTest {
         file("in/c.yaml", "");
 
         assertThat(shell.run("revtree import in /in").err())
-                .contains("a.yaml is empty")
-                .doesNotContain("likewise");
+                .contains("the input is empty for /in/a, so", "[empties-node]");
     }
 
     @Test

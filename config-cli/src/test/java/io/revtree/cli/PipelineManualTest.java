@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
@@ -22,7 +23,9 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -60,6 +63,7 @@ class PipelineManualTest {
                     .build());
     private final Map<String, Integer> devices = new ConcurrentHashMap<>();
     private final Map<String, String> secrets = new HashMap<>();
+    private String event = "push";
     private RevtreeServer server;
     private Reconciler push;
     private CommandLineRun revtree;
@@ -129,6 +133,8 @@ class PipelineManualTest {
                         runner.toString(),
                         "GITHUB_STEP_SUMMARY",
                         "summary",
+                        "GITHUB_EVENT_NAME",
+                        event,
                         "PULL_REQUEST",
                         "7",
                         "SUBJECT",
@@ -184,7 +190,7 @@ class PipelineManualTest {
     }
 
     @Test
-    void aChangeThatADeviceRefusesIsTakenBackAndFailsTheJob() throws IOException {
+    void aChangeThatADeviceRefusesIsRolledBackAndFailsTheJob() throws IOException {
         revtree.file("config/devices/a.yaml", "vlan: 2");
         revtree.file("config/devices/b.yaml", "vlan: 666");
 
@@ -196,7 +202,7 @@ class PipelineManualTest {
     }
 
     @Test
-    void aChangeThatDoesNotArriveInTimeIsTakenBackAndFailsTheJob() throws IOException {
+    void aChangeThatDoesNotArriveInTimeIsRolledBackAndFailsTheJob() throws IOException {
         push.close();
         revtree.file("config/devices/a.yaml", "vlan: 2");
 
@@ -225,13 +231,82 @@ class PipelineManualTest {
     }
 
     @Test
-    void aRepeatedJobFailsWithTheCommitOfTheFirstOne() throws IOException {
+    void aGitRevertAndItsRerunPass() throws IOException {
         revtree.file("config/devices/a.yaml", "vlan: 2");
-        assertThat(revtree.run("apply", folder(), "--confirm-within", "1h").code())
-                .isZero();
+        revtree.file("config/devices/new.yaml", "vlan: 3");
+        run("apply", 0);
+        revtree.file("config/devices/a.yaml", "vlan: 1");
+        Files.delete(runner.resolve("config/devices/new.yaml"));
 
-        run("apply", script -> script.replace("for commit in", "revtree rollback; for commit in"), 1);
+        run("plan", 0);
+        assertThat(runner.resolve("comment")).content().contains("by pipeline at /devices/a vlan", "[undoes-commit]");
+        run("apply", 0);
+        run("apply", 0);
 
-        assertThat(runner.resolve("log")).content().contains("nothing changed", "relies on commit");
+        assertThat(devices).containsEntry("/devices/a", 1);
+        assertThat(root.refresh().exists("/devices/new")).isFalse();
+        assertThat(root.confirmations().unconfirmed()).isEmpty();
+    }
+
+    @Test
+    void aRerunSettlesTheCommitOfACancelledRun() throws IOException {
+        revtree.file("config/devices/a.yaml", "vlan: 2");
+        revtree.run("apply", folder(), "--confirm-within", "1h");
+
+        run("apply", 0);
+
+        assertThat(root.confirmations().unconfirmed()).isEmpty();
+        assertThat(vlan("/devices/a")).isEqualTo(2);
+    }
+
+    @Test
+    void aChangeThatWasRolledBackReturnsOnlyInARunByHand() throws IOException {
+        revtree.file("config/devices/a.yaml", "vlan: 2");
+        root.confirmations()
+                .rollback(revtree.run("apply", folder(), "--confirm-within", "1h")
+                        .out()
+                        .strip());
+        revtree.file("config/devices/b.yaml", "vlan: 5");
+
+        run("plan", 1);
+        assertThat(runner.resolve("comment")).content().contains("[repeats-rollback]");
+        run("apply", 1);
+        assertThat(List.of(vlan("/devices/a"), vlan("/devices/b"))).containsExactly(1, 1);
+
+        event = "workflow_dispatch";
+        run("apply", 0);
+        assertThat(List.of(vlan("/devices/a"), vlan("/devices/b"))).containsExactly(2, 5);
+    }
+
+    @Test
+    void aJobFailsWhileSomebodyElsesRollbackCanRemoveItsValues() throws IOException {
+        root.with(CommitOptions.standard().author("anna").confirmWithin(Duration.ofHours(1)))
+                .update("/devices/a", Device.newBuilder().setId("a").setVlan(2).build());
+        revtree.file("config/devices/a.yaml", "vlan: 2");
+
+        run("apply", 1);
+
+        assertThat(runner.resolve("log")).content().contains("[relies-on-unconfirmed]");
+        assertThat(root.confirmations().unconfirmed()).hasSize(1);
+    }
+
+    @Test
+    void aPlainPasswordNeverReachesTheHistory() throws IOException {
+        revtree.file("config/adapters/x.yaml", "vendor: 'ftp://admin:hunter2@example.org'");
+
+        run("plan", 1);
+        run("apply", 1);
+
+        assertThat(runner.resolve("comment")).content().contains("/adapters/x vendor", "[unmarked-secret]");
+        assertThat(root.refresh().exists("/adapters/x")).isFalse();
+    }
+
+    @Test
+    void theLineThatTheWorkflowOfRelease05ParsesStays() {
+        revtree.file("config/devices/a.yaml", "vlan: 2");
+        String first =
+                revtree.run("apply", folder(), "--confirm-within", "1h").out().strip();
+
+        assertThat(revtree.run("apply", folder()).err()).containsPattern("(?m)^revtree: relies on commit " + first);
     }
 }

@@ -104,7 +104,7 @@ class PlanScenarioTest {
         Result applied = run("apply change.plan -m reviewed");
 
         assertThat(applied.out()).isEqualTo(head() + "\n");
-        assertThat(applied.err()).isEqualTo("revtree: drift stays in 1 node; revtree plan lists it\n");
+        assertThat(applied.err()).isEqualTo("revtree: drift stays in 1 node; revtree plan lists it [keeps-drift]\n");
         assertThat(run("log -n 1").out()).contains("reviewed");
         assertThat(List.of(vlan("a"), vlan("b"))).containsExactly("2", "99");
         run("plan config --exit-code")
@@ -214,8 +214,11 @@ class PlanScenarioTest {
     void removalsAreListedUntilTheyAreAskedFor() throws IOException {
         begin("store");
         Files.delete(folder.resolve("config/devices/c.yaml"));
-        run("plan config --exit-code")
-                .previews(
+        CommandLineRun.Result plan = run("plan config --exit-code");
+        assertThat(plan.code()).isZero();
+        assertThat(plan.err()).contains("1 node without a file stays", "[keeps-drift]");
+        assertThat(plan.out().lines())
+                .containsExactly(
                         "Removals that need --prune:",
                         "- /devices/c",
                         "",
@@ -393,7 +396,7 @@ class PlanScenarioTest {
         Files.delete(folder.resolve("config/devices/b.yaml"));
 
         assertThat(run("plan config --prune").out()).contains("  /devices/b\n", "1 node left to another folder");
-        assertThat(run("apply config --prune").err()).contains("another folder has applied /devices/b");
+        assertThat(run("apply config --prune").err()).contains("another folder has applied 1 node without a file");
         assertThat(vlan("b")).isEqualTo("2");
     }
 }

@@ -99,8 +99,8 @@ class TablesTest {
         assertThat(load("name,vlan,role,mtu,Labels.Site,BGP.ASN\na,5,,null,null,65001\nc,3\n")
                         .err())
                 .isEqualTo("""
-                revtree: stdin:2:5: Labels.Site gets the text "null"; a table cannot empty a text, but set PATH FIELD= does
                 revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set
+                revtree: stdin:2:5: Labels.Site gets the text "null"; a table cannot empty a text, but set PATH FIELD= does [null-as-text]
                 """);
 
         assertThat(JsonParser.parseString(revtree.run("export").out())).isEqualTo(JsonParser.parseString("""

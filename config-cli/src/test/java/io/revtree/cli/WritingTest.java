@@ -219,7 +219,8 @@ class WritingTest {
     @Test
     void nullInATextFieldIsATextAndTheUserIsTold() {
         CommandLineRun.Result result = revtree.run("set", "/", "name=null");
-        assertThat(result.err()).isEqualTo("revtree: name gets the text \"null\"; to empty it, write name=\n");
+        assertThat(result.err())
+                .isEqualTo("revtree: name gets the text \"null\"; to empty it, write name= [null-as-text]\n");
         assertThat(result.code()).isZero();
         revtree.run("set", "/", "name=").commit();
         revtree.run("find", "/", "name=null").prints("/\t{}");

@@ -15,9 +15,11 @@ import java.util.Locale;
 
 /**
  * The progress of an import, and the summary at its end. The summary counts the nodes of the input, because the number of changed nodes
- * would cost a diff. A script gets it only after a long import.
+ * would cost a diff. A script gets it only for a large import.
  */
 final class ImportProgress {
+
+    private static final int LARGE_NODES_MIN = 10_000;
 
     private final long startNanos = System.nanoTime();
     private List<Edit> written = List.of();
@@ -36,11 +38,11 @@ final class ImportProgress {
             }));
         }
         Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
-        boolean isWanted = terminal.showsErrors() || time.compareTo(terminal.progressInterval()) >= 0;
-        if (isWanted && !(input instanceof TableInput)) { // a table has its own summary
+        long nodes = input instanceof TableInput ? 0 : nodes(target.state().schema()); // a table has its own summary
+        if (nodes >= (terminal.showsErrors() ? 1 : LARGE_NODES_MIN)) {
             terminal.errorLineIfOpen("revtree: "
                     + (outcome.isCommitted() && outcome.proposal() == null ? "imported " : "read ")
-                    + Text.count(nodes(target.state().schema()), "node", "nodes")
+                    + Text.count(nodes, "node", "nodes")
                     + (input instanceof DirectoryInput ? " from " + Text.count(written.size(), "file", "files") : "")
                     + String.format(Locale.ROOT, " in %.1f s", time.toMillis() / 1000.0));
         }

@@ -21,17 +21,18 @@ final class FolderDrift {
         FolderReport report = folder.report();
         List<String> texts = new ArrayList<>();
         if (!report.drift().isEmpty()) {
-            texts.add("drift stays in " + Text.count(report.drift().size(), "node", "nodes") + "; the plan lists it");
+            texts.add(
+                    "drift stays in " + Text.count(report.drift().size(), "node", "nodes") + "; revtree plan lists it");
         }
         if (!report.removals().isEmpty()) {
             texts.add(Text.count(report.removals().size(), "node without a file stays", "nodes without files stay")
-                    + "; the plan lists the removals, and --prune"
+                    + "; revtree plan lists the removals, and --prune"
                     + (report.emptyPatterns().isEmpty() ? "" : " with --allow-empty") + " makes them");
         }
         if (!report.handedOver().isEmpty()) {
             texts.add("another folder has applied "
                     + Text.count(report.handedOver().size(), "node without a file", "nodes without files")
-                    + " here; only that folder or --exact removes such nodes, and the plan lists them");
+                    + " here; only that folder or --exact removes such nodes, and revtree plan lists them");
         }
         return texts.stream()
                 .map(text -> AdviceCode.KEEPS_DRIFT.at(folder.files().name(), text));
