@@ -26,7 +26,8 @@ class FoldersCommandTest {
         revtree.run("apply", config).commit();
         assertThat(revtree.run("keygen", key).code()).isZero();
         Result marked = revtree.run("schema", "--secret", "access.Device.snmp_community", "--seal-with", key);
-        assertThat(marked.err()).contains("export them again. The tree knows these folders: config");
+        assertThat(marked.err())
+                .contains("those of the folder config, may have the secrets as they were; export them again");
 
         String head = marked.out().lines().reduce("", (first, last) -> last);
 

@@ -248,7 +248,7 @@ class MigrateTest {
         done("apply", files);
         done("set", "/devs/a", "note=hotfix");
 
-        assertThat(dropLegacy().err()).contains("these folders may have removed or converted fields: config");
+        assertThat(dropLegacy().err()).contains("the folder config, may have removed or converted fields");
         done("prune", "--last", "1", "--grace", "0s");
 
         assertThat(revtree.run("plan", files).err()).contains("has no field legacy");

@@ -80,7 +80,7 @@ class RuleOptionsTest {
     void rulesAreOffUntilTheOwnerSwitchesThemOnAndDataMustSatisfyThem() throws IOException {
         assertThat(revtree.run("init", "--root", "lab.Lab", "--schema", lab(IMPORT, RANGE))
                         .err())
-                .contains("1 declaration has validation rules, which are off; revtree schema --rules");
+                .contains("1 declaration has validation rules, which are off", "revtree schema --rules");
         assertThat(revtree.run("schema").err()).contains("--rules");
         revtree.run("add", "/ports", "id=a", "vlan=7").commit();
         assertThat(runExample("schema --rules")).contains("releases 0.1 and 0.2 cannot read a schema with rules");
@@ -94,7 +94,9 @@ class RuleOptionsTest {
 
         assertThat(revtree.run("schema", "--rules", "--keep-violations").code()).isZero();
         assertThat(revtree.run("set", "/ports/a", "vlan=5001").code()).isOne();
-        assertThat(revtree.run("schema", "--no-rules").succeeds().out()).contains("rules are off; were on");
+        var off = revtree.run("schema", "--no-rules");
+        assertThat(off.out()).contains("rules are off; were on");
+        assertThat(off.err()).contains("[weakens-schema]").doesNotContain("[no-effect]");
         revtree.run("set", "/ports/a", "vlan=5001").commit();
     }
 

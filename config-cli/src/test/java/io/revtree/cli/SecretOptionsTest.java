@@ -72,7 +72,7 @@ class SecretOptionsTest {
                 .toList();
 
         assertThat(results).hasSize(3).allMatch(result -> result.code() == 0);
-        assertThat(results.get(1).err()).contains("in plain text: User.token; revtree schema --secret marked");
+        assertThat(results.get(1).err()).contains("in plain text: User.token;", "revtree schema --secret marked");
         revtree.run("add", "/users", "name=ann", "password=hunter2", "token=hunter3")
                 .succeeds();
         assertThat(revtree.run("export").out()).contains("revtree:sealed:").doesNotContain("hunter");
@@ -98,7 +98,7 @@ class SecretOptionsTest {
         assertThat(created.err().lines())
                 .singleElement()
                 .asString()
-                .contains("User.pin is sensitive, but is not made a secret", "int32");
+                .contains("cannot be secrets, and stay in plain text: User.pin", "int32");
         assertThat(revtree.run("schema").out())
                 .contains("debug_redact = true, (revtree.secret) = true", "(revtree.sealing_key) = \"" + publicKey);
     }
@@ -121,16 +121,17 @@ class SecretOptionsTest {
                         "~ message Lab: sealing_key is " + Keyring.idOf(key.publicKey()) + "; was none");
         assertThat(done.err())
                 .containsSubsequence(
-                        "releases 0.1 and 0.2 cannot read a schema with secrets",
                         "keep any plain values of User.password",
                         "docs/operations/removing-secrets.md",
+                        "releases 0.1 and 0.2 cannot read a schema with secrets",
                         "other secrets or another key: old;",
                         "export them again");
         assertThat(revtree.run("diff", "main~1", "main").out()).contains("password: secret sealed");
         String sealed = revtree.run("export").out();
         assertThat(planned + " " + done + sealed).contains("revtree:sealed:").doesNotContain("hunter2");
 
-        assertThat(revtree.run("schema", "--no-secret", "User.password").err()).contains("User.password stay sealed");
+        assertThat(revtree.run("schema", "--no-secret", "User.password").err())
+                .contains("User.password", "Sealed values stay sealed");
         assertThat(revtree.run("export").out()).isEqualTo(sealed);
     }
 

@@ -86,6 +86,17 @@ class SchemaWritesTest {
         assertThat(migrate(network, "", "{\"drops\": [\"model\"]}").body()).contains("\"committed\"");
     }
 
+    @Test
+    void anAnswerHasTheWarningsOfTheMigrationOnceAndAllAdviceWithCodes() {
+        HttpResponse<String> dry = migrate(network, "?dry_run=true", "{\"drops\": [\"model\"]}");
+
+        assertThat(dry.body()).containsOnlyOnce("\"warnings\"");
+        assertThat(ServedNetwork.json(dry).get("warnings").toString()).containsOnlyOnce("this is a conversion");
+        assertThat(ServedNetwork.json(dry).get("advice").toString())
+                .containsOnlyOnce("this is a conversion")
+                .contains("locks-out-programs");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ?confirm_within=1h | {}                                  | takes no deadline
@@ -122,6 +133,9 @@ class SchemaWritesTest {
 
             assertThat(done.getResult().getOutcome()).isEqualTo("COMMITTED");
             assertThat(dry.getWarningsList()).anyMatch(warning -> warning.contains("named migrations"));
+            assertThat(done.getResult().getAdviceList())
+                    .isEqualTo(dry.getResult().getAdviceList())
+                    .anyMatch(advice -> advice.getCode().equals("migration-step"));
             assertThat(change(client, request.clearExpect()).getResult().getOutcome())
                     .isEqualTo("UNCHANGED");
             assertThat(done.getConvertedMap()).containsKey("access.Device.vlan").isEqualTo(dry.getConvertedMap());

@@ -77,14 +77,7 @@ final class ExtendOptions {
         if (!extended.isChanged()) {
             return null;
         }
-        Schema newer = withKey(extended.schema(), stored);
-        List<String> marked = stored.secretChangesTo(newer).marked();
-        if (!marked.isEmpty()) {
-            terminal.errorLine(
-                    "revtree: history, tags and backups keep any plain values of " + String.join(", ", marked)
-                            + "; change these secrets where they are used, and see docs/operations/removing-secrets.md");
-        }
-        return newer;
+        return withKey(extended.schema(), stored);
     }
 
     private Schema withKey(Schema newer, Schema stored) {

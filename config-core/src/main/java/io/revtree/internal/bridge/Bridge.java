@@ -24,6 +24,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.evolution.SchemaHazards;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -101,6 +102,21 @@ public interface Bridge {
     /** Returns the changes between two stored schemas. */
     static List<SchemaChange> changes(Schema older, Schema newer) {
         return SchemaChanges.between(CORE.compiled(older), CORE.compiled(newer));
+    }
+
+    /** Returns the warning for stored fields that become secrets. */
+    static String plainHistoryWarning(List<String> fields) {
+        return SchemaHazards.plainHistory(fields);
+    }
+
+    /** Returns a warning for each kind of program that can use only the older one of two stored schemas. */
+    static List<String> lockOutWarnings(Schema older, Schema newer) {
+        return SchemaHazards.lockOuts(CORE.compiled(older), CORE.compiled(newer));
+    }
+
+    /** Returns whether two schemas are known to be one stored version, without comparing them. */
+    static boolean isSame(Schema one, Schema other) {
+        return CORE.compiled(one) == CORE.compiled(other);
     }
 
     /** Returns the lines of the lists in a rollback's message: the places that stay, and the violations that remain. */

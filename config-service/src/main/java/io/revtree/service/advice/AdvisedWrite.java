@@ -6,6 +6,7 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.FoundNode;
 import io.revtree.Schema;
+import io.revtree.folder.FolderStatus;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.service.Outcome;
@@ -97,6 +98,44 @@ public final class AdvisedWrite {
                 || (outcome.changeId() != null && !outcome.changes().isEmpty());
     }
 
+    /** Returns whether the write gives or merges a schema. The answer costs no read. */
+    boolean mayChangeSchema() {
+        return intent.schema() != null || change.mergesSchema();
+    }
+
+    Schema olderSchema() {
+        return intent.schema() == null ? before().schema() : schema();
+    }
+
+    /** Returns the schema after the write. That of a request is known even if its dry run is refused, and so has no state. */
+    Schema newerSchema() {
+        Intent.NewSchema asked = intent.schema();
+        return asked == null ? after().schema() : asked.result();
+    }
+
+    /** Returns whether a node changes that the caller may read. Across a migration, the search would convert the tree again. */
+    boolean changesNodes() {
+        return outcome.isPreviewed()
+                ? outcome.changes().count() > 0
+                : hasChange() && !diff().changes(1).isEmpty();
+    }
+
+    /** Returns the names of the folders that the tree remembers; none for a caller who reads only a part of the tree. */
+    List<String> folders() {
+        return permit.readsAll()
+                ? root.folders().list().stream()
+                        .map(FolderStatus::name)
+                        .distinct()
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the patterns of a folder as the commit of the write spells them; none if it has made none. */
+    List<String> newPatternsOf(String folder) {
+        Commit made = outcome.commit();
+        return made == null ? List.of() : root.folders().patterns(folder, made.id());
+    }
+
     /** Returns whether the write is a review whose values can be compared. Across a migration, that would convert the tree again. */
     boolean reviewsValues() {
         return intent.isReview() && hasChange() && !Bridge.bringsMigration(before().schema(), after().schema());
@@ -148,9 +187,12 @@ public final class AdvisedWrite {
     @Nullable
     String revertCommand() {
         Commit made = outcome.commit();
+        return made == null ? null : onBranch("revert " + Bridge.shortId(made.id()));
+    }
+
+    /** Returns a command for the branch of the write. */
+    String onBranch(String command) {
         boolean isDefault = branch().equals("main") && branch().equals(service.branch());
-        return made == null
-                ? null
-                : "revert " + Bridge.shortId(made.id()) + (isDefault ? "" : " --branch " + Arguments.quoted(branch()));
+        return command + (isDefault ? "" : " --branch " + Arguments.quoted(branch()));
     }
 }

@@ -19,6 +19,13 @@ public final class Advisors {
     private static final int ADVICE_MAX = 10;
 
     private static final List<Function<AdvisedWrite, Stream<Advice>>> ALL = List.of(
+            ofSchema(SchemaRisks::weakenings),
+            ofSchema(SchemaRisks::plainHistory),
+            ofSchema(SchemaRisks::migrationSteps),
+            ofSchema(SchemaRisks::lockOuts),
+            ofSchema(SchemaRisks::idleDeclarations),
+            ofSchema(OutdatedCopies::branches),
+            ofSchema(OutdatedCopies::files),
             Reversals::advice,
             LostValues::removedNodes,
             LostValues::emptiedNodes,
@@ -37,6 +44,10 @@ public final class Advisors {
             DeliveryRisks::failingTargets);
 
     private Advisors() {}
+
+    private static Function<AdvisedWrite, Stream<Advice>> ofSchema(Function<AdvisedWrite, Stream<Advice>> advisor) {
+        return write -> write.mayChangeSchema() ? advisor.apply(write) : Stream.empty();
+    }
 
     /** Returns the advice about a write, beginning with that about its input. */
     public static List<Advice> of(AdvisedWrite write) {

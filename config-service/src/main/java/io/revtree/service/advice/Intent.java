@@ -1,6 +1,7 @@
 package io.revtree.service.advice;
 
 import io.revtree.CommitId;
+import io.revtree.Schema;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.service.request.Edit;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder the folder that is applied; null for other writes
  * @param merged the revision that is merged; null for other writes
  * @param isReview whether the merge is that of a proposal. Its author's request is unknown, so it gets all advice that the change shows
+ * @param schema the schema that the request gives; null for other writes, even for a merge that brings one
  */
 public record Intent(
         List<Edit> edits,
@@ -26,12 +28,21 @@ public record Intent(
         boolean mayBeOutdated,
         @Nullable AppliedFolder folder,
         @Nullable String merged,
-        boolean isReview) {
+        boolean isReview,
+        @Nullable NewSchema schema) {
 
     /** A folder with the findings of its merge. */
     public record AppliedFolder(Folder files, FolderReport report) {}
 
-    private static final Intent OTHER = new Intent(List.of(), null, false, null, null, false);
+    /**
+     * An upgrade or a migration.
+     *
+     * @param result the schema that the branch gets
+     * @param warnings the warnings of the migration
+     */
+    public record NewSchema(SchemaWrite write, Schema result, List<String> warnings) {}
+
+    private static final Intent OTHER = new Intent(List.of(), null, false, null, null, false, null);
 
     public static Intent of(Write write, WriteInput input) {
         if (write instanceof Write.Edits edits) {
@@ -39,26 +50,27 @@ public record Intent(
             boolean isBlind = edits.base() == null && edits.conditions().isEmpty();
             boolean mayBeOutdated =
                     input.isFromFiles() || (isBlind && edits.edits().stream().anyMatch(Intent::replacesSubtree));
-            return new Intent(edits.edits(), null, mayBeOutdated, null, null, false);
+            return new Intent(edits.edits(), null, mayBeOutdated, null, null, false, null);
         } else if (write instanceof Write.Bulk bulk) {
-            return new Intent(List.of(bulk.edit()), bulk.where(), false, null, null, false);
+            return new Intent(List.of(bulk.edit()), bulk.where(), false, null, null, false, null);
         }
         return write instanceof Write.Merge merge
-                ? new Intent(List.of(), null, false, null, merge.revision(), false)
+                ? new Intent(List.of(), null, false, null, merge.revision(), false, null)
                 : OTHER;
     }
 
-    public static Intent of(SchemaWrite write, WriteInput input) {
-        Write.Edits edits = write.edits();
-        return edits == null ? OTHER : of(edits, input);
+    public static Intent of(NewSchema schema, WriteInput input) {
+        Write.Edits edits = schema.write().edits();
+        Intent data = edits == null ? OTHER : of(edits, input);
+        return new Intent(data.edits, null, data.mayBeOutdated, null, null, false, schema);
     }
 
     public static Intent of(Folder folder, FolderReport report) {
-        return new Intent(List.of(), null, false, new AppliedFolder(folder, report), null, false);
+        return new Intent(List.of(), null, false, new AppliedFolder(folder, report), null, false, null);
     }
 
     public static Intent ofReview(CommitId proposed) {
-        return new Intent(List.of(), null, false, null, proposed.toString(), true);
+        return new Intent(List.of(), null, false, null, proposed.toString(), true, null);
     }
 
     /** An empty list of children is the explicit way to remove all of them. */

@@ -14,6 +14,12 @@ final class Places {
     private final List<String> first = new ArrayList<>();
     private long count;
 
+    static Places of(List<String> all) {
+        Places places = new Places();
+        all.forEach(places::add);
+        return places;
+    }
+
     void add(String place) {
         if (count++ < SHOWN_MAX) {
             first.add(place);

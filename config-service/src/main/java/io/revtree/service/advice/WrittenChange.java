@@ -13,11 +13,15 @@ public final class WrittenChange {
     private final Supplier<TreeState> before;
     private final Supplier<TreeState> after;
     private final Supplier<ConfigDiff> diff;
+    private final boolean mergesSchema;
 
-    public WrittenChange(Supplier<TreeState> before, Supplier<TreeState> after, Supplier<ConfigDiff> diff) {
+    /** @param mergesSchema whether the write is a merge that may bring another schema */
+    public WrittenChange(
+            Supplier<TreeState> before, Supplier<TreeState> after, Supplier<ConfigDiff> diff, boolean mergesSchema) {
         this.before = once(before);
         this.after = once(after);
         this.diff = once(diff);
+        this.mergesSchema = mergesSchema;
     }
 
     private static <T> Supplier<T> once(Supplier<T> read) {
@@ -33,6 +37,10 @@ public final class WrittenChange {
     /** Returns the state that the change leaves. That of a dry run has no commit or history of its own. */
     public TreeState after() {
         return after.get();
+    }
+
+    boolean mergesSchema() {
+        return mergesSchema;
     }
 
     public ConfigDiff diff() {

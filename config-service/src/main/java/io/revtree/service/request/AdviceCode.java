@@ -18,7 +18,7 @@ public enum AdviceCode {
     IGNORES_INPUT("A file, a row or a cell of the input is skipped."),
     MISREADS_TABLE("The encoding of a table is guessed, or a row has too many cells."),
     NULL_AS_TEXT("A text field gets the word \"null\" instead of being cleared."),
-    UNMARKED_SECRET("A likely secret is stored in plain text."),
+    UNMARKED_SECRET("A likely secret, or a field that is annotated as sensitive, is stored in plain text."),
     REMOVES_SECRET("An edit leaves a secret empty."),
     EMPTY_LIST("An empty list or map does not override the inherited one."),
     HIDES_INHERITED("An own value hides more of an inherited one than it replaces."),
@@ -31,10 +31,10 @@ public enum AdviceCode {
     FAILING_TARGETS("The confirmation by a reconciler waits for targets that are absent or failing."),
     WEAKENS_SCHEMA("A change of the schema may weaken a rule or a secret."),
     PLAIN_HISTORY("History and backups keep the plain values of a field that becomes a secret."),
-    LOCKS_OUT_PROGRAMS("Older programs cannot use the new schema."),
+    LOCKS_OUT_PROGRAMS("Programs of an earlier release, or with the previous schema, cannot use the new one."),
     OUTDATES_COPIES("Exported folders or other branches do not fit the new schema."),
     NO_EFFECT("The schema declares rules or merge keys that are switched off."),
-    MIGRATION_STEP("A step of a migration is skipped, is repeated, or publishes its values.");
+    MIGRATION_STEP("A step of a migration is skipped, is repeated, cannot be taken back, or publishes its values.");
 
     /** The codes that only the reader of a file can find, since the edits no longer show them. */
     public static final Set<AdviceCode> OF_READERS = Set.of(ALTERS_VALUE, IGNORES_INPUT, MISREADS_TABLE, NULL_AS_TEXT);

@@ -29,6 +29,7 @@ final class StoredProposals {
             AdviceCode.EMPTIES_NODE,
             AdviceCode.KEEPS_DRIFT,
             AdviceCode.IGNORES_INHERITED,
+            AdviceCode.PLAIN_HISTORY,
             AdviceCode.MIGRATION_STEP);
 
     private StoredProposals() {}

@@ -19,7 +19,6 @@ import io.revtree.service.advice.Intent;
 import io.revtree.service.advice.WrittenChange;
 import io.revtree.service.filter.PreviewProbe;
 import io.revtree.service.request.AdviceException;
-import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
@@ -83,8 +82,8 @@ record Advising(RootService service, RootHead head, ConfigBranch branch) {
                 reliance -> reliance.ofFolder(folder.patterns(), report));
     }
 
-    Outcome ofSchema(SchemaWrite write, Outcome outcome, PreviewProbe probe, WriteOptions options) {
-        return of(Intent.of(write, options.input()), outcome, probe, options, reliance -> List.of());
+    Outcome ofSchema(Intent.NewSchema schema, Outcome outcome, PreviewProbe probe, WriteOptions options) {
+        return of(Intent.of(schema, options.input()), outcome, probe, options, reliance -> List.of());
     }
 
     Outcome ofReview(CommitId merged, Outcome outcome, PreviewProbe probe, WriteOptions options) {
@@ -117,22 +116,28 @@ record Advising(RootService service, RootHead head, ConfigBranch branch) {
             boolean mayForward = intent.merged() != null && !intent.isReview();
             return between(
                     mayForward ? head.snapshot.commit().id().toString() : made.id() + "~1",
-                    made.id().toString());
+                    made.id().toString(),
+                    intent.merged() != null
+                            && !Bridge.isSame(head.schema(), branch.head().schema()));
         }
         ConfigSnapshot newest = branch.head();
         if (previewed == null) {
-            return between(newest.commit().id().toString(), newest.commit().id().toString());
+            return between(newest.commit().id().toString(), newest.commit().id().toString(), false);
         }
         return new WrittenChange(
-                () -> state(newest), () -> state(previewed.after()), () -> head.filter.diff(previewed.diff()));
+                () -> state(newest),
+                () -> state(previewed.after()),
+                () -> head.filter.diff(previewed.diff()),
+                intent.merged() != null && !outcome.changes().schema().isEmpty());
     }
 
-    private WrittenChange between(String before, String after) {
+    private WrittenChange between(String before, String after, boolean mergesSchema) {
         ConfigRoot root = head.root;
         return new WrittenChange(
                 () -> state(root.at(before)),
                 () -> state(root.at(after)),
-                () -> head.filter.diff(root.diff(before, after)));
+                () -> head.filter.diff(root.diff(before, after)),
+                mergesSchema);
     }
 
     private TreeState state(ConfigSnapshot whole) {

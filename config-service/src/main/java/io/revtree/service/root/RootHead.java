@@ -162,7 +162,8 @@ final class RootHead extends SnapshotState implements TreeHead {
         BiFunction<RootHead, WriteOptions, Outcome> run = (head, own) -> {
             PreviewProbe probe = new PreviewProbe(root, filter);
             ConfigBranch target = head.target(head.guard(own), own).with(probe.options());
-            return head.advising(target).ofSchema(write, commit.run(target, own, head::end), probe, own);
+            Outcome outcome = commit.run(target, own, head::end);
+            return head.advising(target).ofSchema(commit.asked(), outcome, probe, own);
         };
         return commit.reporting(
                 isProposing(options)

@@ -19,6 +19,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.SchemaOutcome;
 import io.revtree.service.SchemaReport;
 import io.revtree.service.SchemaReport.RememberedFolder;
+import io.revtree.service.advice.Intent;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.SchemaWrite.FieldMove;
@@ -136,6 +137,11 @@ final class SchemaCommit {
             refusal = e.getMessage();
             return Outcome.previewed(new ConfigPreview(List.of(), List.of()), 0);
         }
+    }
+
+    /** Returns the request with the findings of the last run, for the advisors. */
+    Intent.NewSchema asked() {
+        return new Intent.NewSchema(write, result, warnings);
     }
 
     /** Returns the outcome of the request with the findings of the last run. */

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The refusal of a schema that would show stored values under the names of other fields, because it was inferred anew. Used once. */
 final class AccidentalRenames {
+    private static final int NAMES_MAX = 3;
+
     private final boolean isInferred;
     private final @Nullable MigrationSteps steps;
     private final Set<List<Descriptor>> visited = new HashSet<>();
@@ -35,9 +37,14 @@ final class AccidentalRenames {
         if (!search.renames.isEmpty()) {
             throw new CommandFault(
                     "the new schema numbers its fields anew, so stored values would move from "
-                            + SecretNotes.some(search.renames)
+                            + some(search.renames)
                             + ". For new files, use revtree import --extend or infer --extend. To rename a field, change its name in the text that revtree schema prints");
         }
+    }
+
+    private static String some(List<String> names) {
+        String first = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)));
+        return names.size() <= NAMES_MAX ? first : first + " and " + (names.size() - NAMES_MAX) + " more";
     }
 
     private void compare(Descriptor older, Descriptor newer) {

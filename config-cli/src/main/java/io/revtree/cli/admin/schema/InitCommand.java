@@ -7,10 +7,12 @@ import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.StoreCommand;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.advice.SchemaRisks;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
@@ -133,9 +135,10 @@ public final class InitCommand extends StoreCommand {
                         .formatVersion(formatVersion)
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             CommitId first = tree.head().commit().id();
-            merging.noteIdleKeys(schema.isDeepMerge(), this::note);
-            rules.noteIdleRules(schema, this::note);
-            secrets.noteSensitiveFields(schema, this::note);
+            AdviceLines advice = new AdviceLines(terminal(), this::onBranch);
+            advice.print(SchemaRisks.idleKeys(null, schema));
+            advice.print(rules.isOff() ? List.of() : SchemaRisks.idleRules(null, schema));
+            advice.print(SchemaRisks.sensitiveFields(null, schema, secrets.plainFields()));
             landed("the tree was created with commit " + first);
             out.line(first.toString());
         }

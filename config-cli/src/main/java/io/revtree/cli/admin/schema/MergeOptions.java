@@ -4,7 +4,6 @@ import io.revtree.Schema;
 import io.revtree.cli.terminal.UsageFault;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The options of {@code init} and {@code schema} that set how a tree merges. They override annotations. */
@@ -44,14 +43,6 @@ final class MergeOptions {
             schema.deepMerge(on);
         }
         keysByList().forEach(schema::mergeKey);
-    }
-
-    /** Tells if the options name a key although the tree will not merge deeply. */
-    void noteIdleKeys(boolean isDeepMerge, Consumer<String> notes) {
-        if ((off || !isDeepMerge) && !keysByList().values().stream().allMatch(String::isEmpty)) {
-            notes.accept(
-                    "merge keys have no effect while deep merges are off; revtree schema --deep-merge switches them on");
-        }
     }
 
     private Map<String, String> keysByList() {

@@ -8,10 +8,8 @@ import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.Outcome;
 import io.revtree.service.SchemaOutcome;
-import io.revtree.service.SchemaReport.RememberedFolder;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.SchemaWrite.FieldMove;
@@ -110,8 +108,7 @@ public final class MigrateCommand extends ServiceCommand {
             if (stored.sealingKey() == null) {
                 change.secrets.checkKeyOf(newer);
             }
-            change.noteIdle(stored, newer, this::note);
-            SchemaOutcome changed = change.end(
+            change.end(
                     tree.service(),
                     () -> request(tree.head(), new SchemaWrite(newer, steps), out),
                     MigrateCommand::remedy,
@@ -119,7 +116,6 @@ public final class MigrateCommand extends ServiceCommand {
                     this::nextCommand,
                     terminal(),
                     out);
-            noteFolders(stored, changed);
         }
     }
 
@@ -151,21 +147,10 @@ public final class MigrateCommand extends ServiceCommand {
         changed.report().converted().forEach((field, count) -> out.line(counted(field, count) + " converted"));
         changed.report().dropped().forEach((field, count) -> out.line(counted(field, count) + " dropped"));
         out.flush();
-        change.secrets.noteSensitiveFields(changed.schema(), this::note);
-        changed.report().warnings().forEach(this::note);
-        if (!maps.isEmpty() && Bridge.bringsMigration(head.schema(), changed.schema())) {
-            note(
-                    "the texts of --map become a public part of the schema: every reader sees them, even one who may read none of these nodes");
-        }
         if (name != null
                 && changed.outcome().kind() == Outcome.Kind.UNCHANGED
                 && changed.outcome().proposal() == null) {
             note("the branch has the migration " + name + " already");
-        }
-        if (name == null && Bridge.hasMigrations(changed.schema()) && !Bridge.hasMigrations(head.schema())) {
-            note(
-                    "programs of release 0.3 and earlier cannot read a schema with migrations; any that still runs fails on this"
-                            + " branch from this commit on, and commits nothing");
         }
         return changed;
     }
@@ -181,17 +166,5 @@ public final class MigrateCommand extends ServiceCommand {
         return violations.stream().anyMatch(violation -> violation.rule().equals("migration"))
                 ? "Mend the data first, or give the new values with --map FIELD:OLD=NEW"
                 : "Mend the data first, or give --keep-violations";
-    }
-
-    private void noteFolders(Schema stored, SchemaOutcome changed) {
-        List<String> names =
-                changed.report().folders().stream().map(RememberedFolder::name).toList();
-        boolean migrates = Bridge.bringsMigration(stored, changed.schema());
-        if (!names.isEmpty() && (migrates || Bridge.renames(stored, changed.schema()))) {
-            note("the files of these folders may have " + (migrates ? "removed or converted fields" : "the old names")
-                    + ": "
-                    + String.join(", ", names) + "; export each again, with revtree export --dir DIR"
-                    + (migrates ? "" : " --force"));
-        }
     }
 }

@@ -11,10 +11,12 @@ import io.revtree.cli.command.Author;
 import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.StoreCommand;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.folder.FolderStatus;
+import io.revtree.service.advice.OutdatedCopies;
 import io.revtree.service.root.RootService;
 import io.revtree.service.text.Text;
 import io.revtree.spi.SecretCipher;
@@ -111,7 +113,8 @@ public final class RekeyCommand extends StoreCommand {
                     List<String> folders = root.folders().list().stream()
                             .map(FolderStatus::name)
                             .toList();
-                    SecretNotes.afterResealing(new RootService(root, false), branch(), folders, this::note);
+                    new AdviceLines(terminal(), this::nextCommand)
+                            .print(OutdatedCopies.afterRekey(new RootService(root, false), branch(), folders));
                 }
             }
         } catch (RuleViolationException e) {

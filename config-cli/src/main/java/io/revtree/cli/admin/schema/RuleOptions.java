@@ -2,12 +2,9 @@ package io.revtree.cli.admin.schema;
 
 import io.revtree.Schema;
 import io.revtree.cli.terminal.UsageFault;
-import io.revtree.internal.bridge.StoredFiles;
-import io.revtree.service.text.Text;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The options of {@code init} and {@code schema} that declare rules. They override annotations. */
@@ -67,13 +64,9 @@ final class RuleOptions {
         notUnique.forEach(field -> schema.unique(field, false));
     }
 
-    /** Tells if a schema has rules that are off, unless the user has just switched them off. */
-    void noteIdleRules(Schema schema, Consumer<String> notes) {
-        long count = off || schema.hasRules() ? 0 : new StoredFiles(schema.files()).countValueRules();
-        if (count > 0) {
-            notes.accept(Text.count(count, "declaration has", "declarations have")
-                    + " validation rules, which are off; revtree schema --rules switches them on");
-        }
+    /** Returns whether the options switch rules off. */
+    boolean isOff() {
+        return off;
     }
 
     private Map<String, String> pathsByField() {

@@ -75,10 +75,10 @@ final class SchemaChangeOptions {
     private boolean overrides;
 
     @Mixin
-    MergeOptions merging = new MergeOptions();
+    private MergeOptions merging = new MergeOptions();
 
     @Mixin
-    RuleOptions rules = new RuleOptions();
+    private RuleOptions rules = new RuleOptions();
 
     @Mixin
     private LayerOptions layers = new LayerOptions();
@@ -180,14 +180,6 @@ final class SchemaChangeOptions {
         return set;
     }
 
-    /** Tells of the declarations of a newer version that have no effect. */
-    void noteIdle(Schema stored, Schema newer, Consumer<String> notes) {
-        merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), notes);
-        if (!stored.hasRules()) {
-            rules.noteIdleRules(newer, notes);
-        }
-    }
-
     /** Returns the options of a write whose outcome shows no changes of nodes. */
     WriteOptions writeOptions(@Nullable String message, Terminal terminal) {
         return new WriteOptions(message, isDryRun, expect.id(), Choices.NONE, 0, null)
@@ -203,7 +195,7 @@ final class SchemaChangeOptions {
      * @param landed receives the words for a commit or a proposal that was made
      * @param nextCommand completes a command that the user can type
      */
-    SchemaOutcome end(
+    void end(
             TreeService tree,
             Supplier<SchemaOutcome> change,
             Function<List<Violation>, String> remedy,
@@ -235,7 +227,6 @@ final class SchemaChangeOptions {
                 out.line(commit.id().toString());
             }
             out.flush();
-            return changed;
         } catch (RuleViolationException e) {
             e.violations().forEach(new ViolationLines(out)::print);
             out.flush();

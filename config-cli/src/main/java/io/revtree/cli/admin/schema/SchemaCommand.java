@@ -4,23 +4,19 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
-import io.revtree.RuleViolationException;
 import io.revtree.Schema;
-import io.revtree.UnexpectedChangeException;
+import io.revtree.Violation;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFolder;
 import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.internal.bridge.Bridge;
-import io.revtree.service.Outcome;
-import io.revtree.service.SchemaOutcome;
-import io.revtree.service.SchemaReport.RememberedFolder;
-import io.revtree.service.TreeHead;
+import io.revtree.service.advice.SchemaRisks;
 import io.revtree.service.folder.FileSchemas;
 import io.revtree.service.proto.SchemaText;
 import io.revtree.service.request.SchemaWrite;
@@ -33,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -187,7 +182,7 @@ public final class SchemaCommand extends ServiceCommand {
                 printOtherFiles("References", schema.references(), schema, out);
                 printOtherFiles("Unique fields", withoutValues(schema.uniqueFields()), schema, out);
                 printOtherFiles("Secrets", withoutValues(schema.secretFields()), schema, out);
-                change.rules.noteIdleRules(schema, this::note);
+                new AdviceLines(terminal(), this::onBranch).print(SchemaRisks.idleRules(null, schema));
             }
         }
     }
@@ -247,31 +242,20 @@ public final class SchemaCommand extends ServiceCommand {
         AccidentalRenames.refuse(stored, newer, files, null);
         Schema result = stored.upgradedTo(newer);
         change.secrets.checkKeyOf(result);
-        SecretNotes sealing = new SecretNotes(stored, result);
         try (TreeConnection tree = open(stored)) {
             stored.changesTo(newer).forEach(out::line);
-            change.noteIdle(stored, newer, this::note);
-            if (!files.isEmpty() || change.secrets.isGiven()) {
-                change.secrets.noteSensitiveFields(result, this::note);
-            }
-            SchemaOutcome changed = change.end(
+            change.end(
                     tree.service(),
-                    () -> request(tree.head(), newer, result),
-                    violations -> sealing.remedy(violations, address() instanceof StoreAddress),
+                    () -> tree.head()
+                            .changeSchema(
+                                    new SchemaWrite(newer, null),
+                                    change.writeOptions(message, terminal()),
+                                    nodes -> {}),
+                    violations -> remedy(violations, stored, result),
                     this::landed,
                     this::nextCommand,
                     terminal(),
                     out);
-            Outcome outcome = changed.outcome();
-            if (outcome.isPreviewed() || outcome.proposal() != null) {
-                sealing.tellPlanned(this::note);
-                return;
-            }
-            List<RememberedFolder> folders = changed.report().folders();
-            sealing.tellCommitted(tree, outcome.commit(), folders, this::note);
-            if (Bridge.renames(stored, result)) {
-                folders.forEach(this::noteOldNames);
-            }
         }
     }
 
@@ -283,40 +267,16 @@ public final class SchemaCommand extends ServiceCommand {
                 : openToCommit(change.author, change.keyFile, change.isDryRun, sealing);
     }
 
-    /** Makes the request. The note on older programs waits for it, because a tree of format version 1 refuses what would lock them out. */
-    private SchemaOutcome request(TreeHead head, Schema newer, Schema result) {
-        try {
-            SchemaOutcome changed = head.changeSchema(
-                    new SchemaWrite(newer, null), change.writeOptions(message, terminal()), nodes -> {});
-            noteLockedOut(head.schema(), result);
-            return changed;
-        } catch (RuleViolationException | UnexpectedChangeException e) {
-            noteLockedOut(head.schema(), result);
-            throw e;
-        }
-    }
-
-    /** Tells how to bring new names to the files of a folder. */
-    private void noteOldNames(RememberedFolder folder) {
-        note("the files of the folder " + folder.name()
-                + " may have the old names; rename them there, or export it again with --force"
-                + folder.patterns().stream()
-                        .map(pattern -> " --split '" + pattern + "'")
-                        .collect(Collectors.joining()));
-    }
-
-    /** Tells of the programs that cannot write the branch any longer. */
-    private void noteLockedOut(Schema stored, Schema newer) {
-        boolean gainsRules = newer.hasRules() && !stored.hasRules();
-        boolean gainsSecrets = newer.sealingKey() != null
-                && stored.sealingKey() == null
-                && stored.secretFields().isEmpty();
-        if (gainsRules || gainsSecrets || (newer.isDeepMerge() && !stored.isDeepMerge())) {
-            String feature = gainsRules ? "rules" : gainsSecrets ? "secrets" : "deep merges";
-            note("programs of releases 0.1 and 0.2 cannot read a schema with " + feature
-                    + "; any that still runs fails on this branch from this commit on, and commits nothing"
-                    + (gainsRules ? ". Later programs need config-rules to commit" : "")
-                    + (gainsSecrets ? ". Writing a secret needs config-secrets" : ""));
-        }
+    /** Returns what to do about the violations that refuse an upgrade. */
+    private String remedy(List<Violation> violations, Schema stored, Schema result) {
+        String oldKey = stored.sealingKey();
+        return oldKey != null
+                        && !oldKey.equals(result.sealingKey())
+                        && violations.stream()
+                                .anyMatch(violation -> violation.rule().equals("secret"))
+                ? "Sealing anew needs the key " + Keyring.idOf(oldKey)
+                        + (address() instanceof StoreAddress ? ": give its file" : ": start the server")
+                        + " with --key-file. If that key is lost, give --keep-violations, and set the secrets again"
+                : "Mend the data first, or give --keep-violations";
     }
 }

@@ -7,10 +7,8 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.service.text.Text;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -91,26 +89,8 @@ final class SecretOptions {
         }
     }
 
-    /** Names the sensitive fields that {@code --secret marked} has left out, or else tells that there are some to mark. */
-    void noteSensitiveFields(Schema result, Consumer<String> notes) {
-        List<String> plain = new ArrayList<>();
-        result.plainSensitiveFields().forEach((field, problem) -> {
-            if (notSecret.contains(field)) {
-                return;
-            }
-            if (problem.isEmpty()) {
-                plain.add(field);
-            } else if (secret.contains(MARKED)) {
-                notes.accept(field + " is sensitive, but is not made a secret: " + problem);
-            }
-        });
-        if (!plain.isEmpty() && !secret.contains(MARKED)) {
-            notes.accept("%s debug_redact or sensitive, and %s stored in plain text: %s; revtree schema --secret marked"
-                            .formatted(
-                                    Text.count(plain.size(), "field has", "fields have"),
-                                    plain.size() == 1 ? "is" : "are",
-                                    SecretNotes.some(plain))
-                    + " makes secrets of such fields");
-        }
+    /** Returns the fields of {@code --no-secret}. */
+    List<String> plainFields() {
+        return notSecret;
     }
 }

@@ -15,6 +15,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MigrationPlanner;
+import io.revtree.internal.proto.evolution.SchemaHazards;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.rewrite.Steps;
@@ -96,9 +97,7 @@ public final class MigrationCommit implements PreparedCommit {
         Conversion next = planned(newestHead());
         List<String> warnings = new ArrayList<>(next.decision.warnings());
         if (!next.marked().isEmpty()) {
-            warnings.add(
-                    "history, tags and backups keep any plain values of " + SchemaProblems.firstOf(next.marked())
-                            + "; change the secrets among them where they are used, and see docs/operations/removing-secrets.md");
+            warnings.add(SchemaHazards.plainHistory(next.marked()));
         }
         List<String> moved = next.plan.olderNames().entrySet().stream()
                 .filter(freed -> freed.getKey().isMoved())
@@ -112,8 +111,7 @@ public final class MigrationCommit implements PreparedCommit {
                             + SchemaProblems.firstOf(moved)
                             + " to a freed number; to keep a way back, add the new field, write both, and drop the old one later");
         } else if (next.plan.steps().rewrite() != null && !next.decision.isRepetition()) {
-            warnings.add(
-                    "this is a conversion, even if no value changes; running programs with a schema of their own fail on this branch until they are started again with the new one");
+            warnings.add(SchemaHazards.CONVERSION);
         }
         return warnings;
     }

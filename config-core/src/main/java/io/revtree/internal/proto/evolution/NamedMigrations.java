@@ -98,9 +98,7 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                         idle.stream().map(mapping -> "value " + mapping.from() + " of " + mapping.field()))
                 .forEach(name -> warnings.add("the stored schema has no " + name + ", so its steps are skipped"));
         if (stored.migrations().names().isEmpty()) {
-            warnings.add(
-                    "programs of release 0.4 and earlier cannot read a schema with named migrations; any that has the store open fails"
-                            + " on this branch from this commit on, and commits nothing");
+            warnings.add(SchemaHazards.FIRST_NAME);
         }
         warnings.addAll(uncopied(stored, migration));
         warnings.addAll(edited(stored.migrations()));
