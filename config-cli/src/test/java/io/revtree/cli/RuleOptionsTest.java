@@ -116,13 +116,12 @@ class RuleOptionsTest {
         String bare = lab("", "");
 
         assertThat(runExample("schema --schema")).contains("change ");
-        revtree.run("schema", "--schema", bare).succeeds();
+        assertThat(revtree.run("schema", "--schema", bare).err()).contains("of lab.Port.vlan;", "[weakens-schema]");
 
         revtree.run("add", "/ports", "id=a", "vlan=5000").commit();
         assertThat(revtree.run("schema").succeeds().out())
                 .contains("[(revtree.refers_to) = \"/profiles\"]", "[(revtree.unique) = true]");
         assertThat(revtree.run("schema", "--refers-to", "lab.Port.profile=", "--no-unique", "lab.Port.address")
-                        .succeeds()
                         .out())
                 .contains("refers_to is none; was /profiles", "unique is off; was on");
     }
