@@ -28,13 +28,16 @@ public final class LikelySecretSearch {
 
     private final Schema schema;
     private final Map<Descriptor, DataShape> shapes = new LinkedHashMap<>();
-    private final Map<Descriptor, List<FieldDescriptor>> searched = new HashMap<>();
+    private final Map<Descriptor, Searched> searched = new HashMap<>();
 
     /** Some texts of each place. Most places repeat a few values, which are judged once. */
     private final IdentityHashMap<DataShape, Set<String>> judged = new IdentityHashMap<>();
 
     /** The fields of the likely secrets, once they are judged. */
     private final IdentityHashMap<DataShape, String> secrets = new IdentityHashMap<>();
+
+    /** The fields of a type that are searched, and whether JSON has them as members. */
+    private record Searched(List<FieldDescriptor> fields, boolean hasNames) {}
 
     /** A text, with the shape of its place. */
     private record Found(DataShape shape, String text) {}
@@ -107,24 +110,31 @@ public final class LikelySecretSearch {
     }
 
     private void walkMessage(Message message, DataShape shape, BiConsumer<DataShape, String> texts) {
-        boolean hasNames = JsonCodec.hasFieldsAsMembers(message.getDescriptorForType());
-        Map<String, Object> members = new LinkedHashMap<>();
-        for (FieldDescriptor field : searched.computeIfAbsent(message.getDescriptorForType(), this::unmarkedFields)) {
+        Searched type = searched.computeIfAbsent(message.getDescriptorForType(), this::searched);
+        for (FieldDescriptor field : type.fields()) {
             if (field.isRepeated() ? message.getRepeatedFieldCount(field) == 0 : !message.hasField(field)) {
                 continue;
             }
-            Object value = message.getField(field);
+            // The fields of free JSON and of wrappers have no place of their own.
+            DataShape place = type.hasNames() ? shape.member(field.getName()) : shape;
             if (field.isMapField()) {
-                walkMembers(entries(field, (List<?>) value), hasNames ? shape.member(field.getName()) : shape, texts);
-            } else if (hasNames) {
-                members.put(field.getName(), value);
+                walkMembers(entries(field, (List<?>) message.getField(field)), place, texts);
             } else {
-                walk(value, shape, texts); // free JSON or a wrapper
+                walk(message.getField(field), place, texts);
             }
         }
-        if (hasNames) {
-            walkMembers(members, shape, texts);
+        if (type.hasNames()) {
+            shape.traits().add(ValueTrait.OBJECT);
+            LikelySecrets.markByContent(shape, name -> type.fields().stream()
+                    .filter(field -> field.getName().equals(name) && !field.isRepeated() && message.hasField(field))
+                    .findFirst()
+                    .map(field -> textOf(message.getField(field)))
+                    .orElse(null));
         }
+    }
+
+    private Searched searched(Descriptor type) {
+        return new Searched(unmarkedFields(type), JsonCodec.hasFieldsAsMembers(type));
     }
 
     /** Returns the fields that can hold texts, and about which the owner has not decided. */

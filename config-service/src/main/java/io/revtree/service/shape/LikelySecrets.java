@@ -73,6 +73,8 @@ public final class LikelySecrets {
 
     private static final Set<String> BESIDE_PLAIN_KEY = Set.of("value", "values", "operator", "effect", "path");
 
+    private static final List<String> VALUE_NAMES = List.of("value", "data", "default");
+
     private LikelySecrets() {}
 
     /** Returns whether the owner has decided that a field only looks like a secret. */
@@ -99,8 +101,8 @@ public final class LikelySecrets {
      * @param scalars returns a scalar member of the object as a text; null for other names
      */
     public static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
-        for (String member : List.of("value", "data", "default")) {
-            String value = scalars.apply(member);
+        for (String member : VALUE_NAMES) {
+            String value = shape.entries() != null || shape.members().containsKey(member) ? scalars.apply(member) : null;
             if (value != null
                     && Stream.of("name", "key")
                             .map(scalars)
