@@ -40,9 +40,9 @@ class EmptySecretTest {
     }
 
     @Test
-    void otherEmptyValuesAndAnExplicitNullAreSilent() {
+    void otherEmptyValuesAndAnExplicitRemovalAreSilent() {
         revtree.run("set", "/devs/a", "serial_no=", "password=c2VjcmV0IQ==").commit();
-        revtree.run("set", "/devs/a", "--json", "{\"password\":null}").commit();
+        revtree.run("rm", "/devs/a", "--field", "password").commit();
         revtree.run("set", "/devs/a", "vlan=2", "password=").commit();
     }
 }

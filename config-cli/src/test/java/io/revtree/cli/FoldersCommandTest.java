@@ -23,7 +23,7 @@ class FoldersCommandTest {
         assertThat(revtree.run("folders").succeeds().out()).matches("config [0-9a-f]{12} exported\\R");
 
         revtree.file("config/devices/new.yaml", "snmp_community: public\n");
-        revtree.run("apply", config).commit();
+        assertThat(revtree.run("apply", config).err()).contains("/devices/new snmp_community", "[unmarked-secret]");
         assertThat(revtree.run("keygen", key).code()).isZero();
         Result marked = revtree.run("schema", "--secret", "access.Device.snmp_community", "--seal-with", key);
         assertThat(marked.err())

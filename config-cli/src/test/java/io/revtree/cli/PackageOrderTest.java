@@ -23,6 +23,7 @@ class PackageOrderTest {
     private static final List<String> ORDER = List.of(
             CLI + ".terminal",
             CLI + ".format",
+            CLI + ".advice",
             CLI + ".proto",
             CLI + ".credentials",
             CLI + ".command",

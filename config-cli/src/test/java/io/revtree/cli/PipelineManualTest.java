@@ -76,6 +76,10 @@ class PipelineManualTest {
         secrets.put("${{ secrets.REVTREE_WRITE_TOKEN }}", writer);
         server = TestServers.builder(root).tokens(tokens).port(0).start();
         push = Reconciler.builder(root, "push", "/devices/*", Device.class).start(target -> {
+            if (target.isRemoved()) {
+                devices.remove(target.path());
+                return;
+            }
             int vlan = target.wanted().getVlan();
             if (vlan == 666) {
                 throw new PermanentFailure("it refuses");
@@ -243,8 +247,7 @@ class PipelineManualTest {
         run("apply", 0);
         run("apply", 0);
 
-        assertThat(devices).containsEntry("/devices/a", 1);
-        assertThat(root.refresh().exists("/devices/new")).isFalse();
+        assertThat(devices).isEqualTo(Map.of("/devices/a", 1, "/devices/b", 1));
         assertThat(root.confirmations().unconfirmed()).isEmpty();
     }
 

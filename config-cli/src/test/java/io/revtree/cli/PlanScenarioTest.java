@@ -107,8 +107,10 @@ class PlanScenarioTest {
         assertThat(applied.err()).isEqualTo("revtree: drift stays in 1 node; revtree plan lists it [keeps-drift]\n");
         assertThat(run("log -n 1").out()).contains("reviewed");
         assertThat(List.of(vlan("a"), vlan("b"))).containsExactly("2", "99");
-        run("plan config --exit-code")
-                .previews(
+        CommandLineRun.Result after = run("plan config --exit-code");
+        assertThat(after.code()).isZero();
+        assertThat(after.out().lines())
+                .containsExactly(
                         "Drift that stays (from the files to the tree):",
                         "~ /devices/b vlan: 1 -> 99",
                         "",

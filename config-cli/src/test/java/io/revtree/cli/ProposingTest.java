@@ -137,7 +137,7 @@ class ProposingTest {
                 .isEqualTo("2\n");
         assertThat(anna.run("get", OLT).out()).contains("\"vlan\": 5", "Faro");
 
-        anna.run("land", "1").commit();
+        assertThat(anna.run("land", "1").err()).contains("[undoes-commit]"); // --exact overwrites the hotfix
         anna.run("land", "2").commit();
         assertThat(anna.run("get", OLT).out()).contains("\"vlan\": 6", "Braga");
     }

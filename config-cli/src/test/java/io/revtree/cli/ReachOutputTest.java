@@ -53,7 +53,9 @@ class ReachOutputTest {
 
             CommandLineRun.Result moved = revtree.run("mv", "/devices/olt-1", "/devices/z");
             assertThat(moved.code()).as(moved.err()).isZero();
-            assertThat(moved.err()).contains("push: ", "1 renamed", "moved_to").doesNotContain("other: ");
+            assertThat(moved.err())
+                    .contains("reconciler push ", "moved_to", "[renames-target]")
+                    .doesNotContain("other");
         }
     }
 }

@@ -102,6 +102,7 @@ class ShellParityTest {
     /** The options that many commands have from one place, so that a line with any of these commands covers them. */
     private static final Set<String> SHARED_OPTIONS = Set.of(
             "--color",
+            "--fail-on",
             "--branch",
             "--message",
             "--ignore-rules",
@@ -357,7 +358,7 @@ class ShellParityTest {
             out = out.replaceAll("(?m)^[0-9a-f]{64}$", "<commit>");
         }
         String err = result.err()
-                .replaceAll("(?<=taken back in |taken back by commit |import back, run revtree revert )\\w+", "<new>")
+                .replaceAll("(?<=taken back in |taken back by commit |]\\n  revtree revert )\\w+", "<new>")
                 .replace(own.toString(), "$DIR")
                 .replaceAll(Pattern.quote(folder.toString()) + "\\S*", "<file>");
         return new Effects(result.code(), out, err, files(own), moved);

@@ -5,6 +5,8 @@ import static io.revtree.server.LayeredFleet.DRY_RUN;
 import static io.revtree.server.LayeredFleet.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Grant;
 import io.revtree.service.request.Passage;
@@ -44,9 +46,14 @@ class EmptyListsTest {
             """)
     void everyWriteOfAnEmptyListOverInheritedValuesWarns(String method, String path, String body) {
         String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
-        assertThat(fleet.served.send(method, path, type, body).body())
-                .containsOnlyOnce(WARNING + "/groups/core")
-                .contains("ListValue");
+        JsonObject answer = JsonParser.parseString(
+                        fleet.served.send(method, path, type, body).body())
+                .getAsJsonObject();
+        for (String member : List.of("advice", "warnings")) {
+            assertThat(answer.get(member).toString())
+                    .containsOnlyOnce(WARNING + "/groups/core")
+                    .contains("ListValue");
+        }
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.revtree.cli.load;
 
 import io.revtree.Violation;
-import io.revtree.cli.format.AdviceLines;
+import io.revtree.cli.advice.AdviceLines;
 import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.terminal.ProgressPrinter;

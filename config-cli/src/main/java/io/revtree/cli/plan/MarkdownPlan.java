@@ -2,7 +2,7 @@ package io.revtree.cli.plan;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.revtree.cli.format.AdviceLines;
+import io.revtree.cli.advice.AdviceLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.bridge.Reach;

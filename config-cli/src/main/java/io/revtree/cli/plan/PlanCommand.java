@@ -1,11 +1,11 @@
 package io.revtree.cli.plan;
 
 import io.revtree.ChangeId;
+import io.revtree.cli.advice.AdviceLines;
+import io.revtree.cli.advice.FailOnOption;
 import io.revtree.cli.command.ExpectOption;
-import io.revtree.cli.command.FailOnOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;

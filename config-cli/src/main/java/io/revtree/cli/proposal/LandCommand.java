@@ -2,11 +2,11 @@ package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
-import io.revtree.cli.command.FailOnOption;
+import io.revtree.cli.advice.AdviceLines;
+import io.revtree.cli.advice.FailOnOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
-import io.revtree.cli.format.AdviceLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Outcome;

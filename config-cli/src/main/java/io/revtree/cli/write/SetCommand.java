@@ -19,6 +19,7 @@ import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SourceMap;
+import io.revtree.service.value.ValueFilter;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -69,7 +70,11 @@ public final class SetCommand extends FieldsCommand {
         }
 
         try (Stream<FoundNode> nodes = head.find(new Search(path, where.conditions(), null))) {
-            return nodes.findFirst().orElseThrow(() -> Write.Bulk.noMatch(path, TreeState.isPartial(head.commit())));
+            return nodes.findFirst()
+                    .orElseThrow(() -> Write.Bulk.noMatch(
+                            path,
+                            TreeState.isPartial(head.commit()),
+                            ValueFilter.noteOnInheritable(where.conditions(), path, head.schema())));
         }
     }
 

@@ -115,7 +115,9 @@ class CompletionTest {
         String devices = IntStream.rangeClosed(0, 10_000)
                 .mapToObj(i -> "{\"id\": \"d" + i + "\"}")
                 .collect(Collectors.joining(",", "{\"devices\": [{\"id\": \"a/b\"},", "]}"));
-        revtree.run("import", revtree.file("large.json", devices).toString()).removesNodes();
+        assertThat(revtree.run("import", revtree.file("large.json", devices).toString())
+                        .code())
+                .isZero();
         assertThat(complete("get", "/devices/d")).isEmpty();
         assertThat(complete("get", "/devices/d999")).hasSize(11);
         assertThat(complete("get", "/devices/a%2")).startsWith("/devices/a%2Fb");

@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** The advice about values that a write removes because its input lacks them. A reconciler then removes them from the devices too. */
 final class LostValues {
 
-    /** A node with more fields has more than its key, so most nodes need no look at the schema. */
-    private static final int KEY_FIELDS_MAX = 8;
-
     private LostValues() {}
 
     /** An outdated file lacks the newer nodes. */
@@ -100,7 +97,8 @@ final class LostValues {
 
     private static boolean isEmptied(AdvisedWrite write, String path, Message node) {
         Set<FieldDescriptor> given = node.getAllFields().keySet();
-        if (given.size() > KEY_FIELDS_MAX) {
+        // Commas separate the parts of a key, so most nodes need no look at the schema.
+        if (given.size() > 1 + path.chars().filter(c -> c == ',').count()) {
             return false;
         }
         List<String> key = PathDeclaration.of(write.after().schema(), ConfigPath.parse(path))
@@ -118,7 +116,7 @@ final class LostValues {
     static Stream<Advice> removedSecrets(AdvisedWrite write) {
         boolean isConcerned = !write.schema().secretFields().isEmpty()
                 && write.hasChange()
-                && (write.reviewsValues() || write.intent().edits().stream().anyMatch(LostValues::setsValues));
+                && (write.reviewsValues() || write.intent().edits().stream().anyMatch(LostValues::mayEmpty));
         if (!isConcerned) {
             return Stream.empty();
         }
@@ -133,10 +131,16 @@ final class LostValues {
                 .map(advice -> advice.running(write.revertCommand()));
     }
 
-    private static boolean setsValues(Edit edit) {
-        return edit instanceof Edit.Update update
-                ? !(update.patch() instanceof Patch.Value one && one.value() == null)
-                : edit instanceof Edit.Put || edit instanceof Edit.PutChildren;
+    /** Returns whether an edit can remove a value without saying so, as {@code null} does. */
+    private static boolean mayEmpty(Edit edit) {
+        if (!(edit instanceof Edit.Update update)) {
+            return edit instanceof Edit.Put || edit instanceof Edit.PutChildren;
+        } else if (update.patch() instanceof Patch.Assigned assigned) {
+            return assigned.assignments().stream().anyMatch(each -> each.endsWith("=") || each.contains("\"\""));
+        } else if (update.patch() instanceof Patch.Merge merge) {
+            return merge.changes().parse().toString().contains("\"\"");
+        }
+        return !(update.patch() instanceof Patch.Value one && one.value() == null);
     }
 
     private static boolean isEmpty(@Nullable NestedValue side) {

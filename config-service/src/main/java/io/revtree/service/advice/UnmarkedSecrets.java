@@ -39,7 +39,8 @@ final class UnmarkedSecrets {
         return added.advice(
                 AdviceCode.UNMARKED_SECRET,
                 places -> "likely secrets are not marked, so the history keeps them in plain text: " + places
-                        + "; mark their fields with revtree schema --secret or --not-secret, and replace those that were committed");
+                        + "; make their fields secrets with revtree schema --secret, and replace any that were committed."
+                        + " If a field is harmless, give it the option (revtree.not_secret) in its proto");
     }
 
     /** The nodes of an import are at hand, whereas those of its change must be decoded. */

@@ -89,13 +89,6 @@ record Refusals(String server, Answers answers) {
             return RequestException.unfit(server + " reverts only one commit at a time, and has committed nothing;"
                     + " upgrade the server, or revert the commits one by one, the newest first");
         }
-        if (status == 400
-                && detail.contains("fail_on")
-                && !request.parameter("fail_on").isEmpty()) {
-            return RequestException.unfit(
-                    server + " gives no advice to fail on, and has committed nothing; upgrade the server to 0.6,"
-                            + " or leave out --fail-on and REVTREE_FAIL_ON");
-        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);

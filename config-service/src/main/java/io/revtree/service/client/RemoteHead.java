@@ -12,6 +12,7 @@ import io.revtree.service.SchemaOutcome;
 import io.revtree.service.SchemaReport;
 import io.revtree.service.TreeHead;
 import io.revtree.service.request.Advice;
+import io.revtree.service.request.RequestException;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteInput;
@@ -74,6 +75,11 @@ final class RemoteHead extends RemoteState implements TreeHead {
     }
 
     private WriteOptions sent(WriteOptions options) {
+        if (!givesAdvice && !options.failOn().isEmpty()) {
+            throw RequestException.unfit(
+                    "the server gives no advice to fail on, so nothing was committed; upgrade it to 0.6,"
+                            + " or leave out --fail-on and REVTREE_FAIL_ON");
+        }
         return givesAdvice ? options : options.readFrom(WriteInput.NONE);
     }
 

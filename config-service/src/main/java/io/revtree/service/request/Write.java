@@ -3,6 +3,7 @@ package io.revtree.service.request;
 import io.revtree.FieldPath;
 import io.revtree.NodeNotFoundException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,12 +70,16 @@ public sealed interface Write {
             }
         }
 
-        /** Returns the refusal of an empty selection. */
-        public static NodeNotFoundException noMatch(String pattern, boolean isPartial) {
+        /**
+         * Returns the refusal of an empty selection.
+         *
+         * @param cause a sentence about a likely cause; null if none is known
+         */
+        public static NodeNotFoundException noMatch(String pattern, boolean isPartial, @Nullable String cause) {
             return new NodeNotFoundException(
                     pattern,
-                    "no node" + (isPartial ? " that you may read" : "")
-                            + " meets the conditions; try them in a search");
+                    "no node" + (isPartial ? " that you may read" : "") + " meets the conditions; "
+                            + Objects.requireNonNullElse(cause, "try them in a search"));
         }
 
         /** Returns the edit of one selected node. */

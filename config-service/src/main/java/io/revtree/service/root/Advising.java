@@ -28,7 +28,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last step of every write, which adds its reach, the commits that it relies on, and its advice.
+ * The last step of every write, which adds its reach, the commits that it relies on, and its advice. The advisors get the change of
+ * a dry run, or else that of the commit itself, so a write that no advice can stop is not made twice.
  *
  * @param head the state on which the write began
  * @param branch the branch with the options of the write

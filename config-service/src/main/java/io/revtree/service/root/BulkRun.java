@@ -116,7 +116,8 @@ final class BulkRun implements Consumer<ConfigTransaction> {
         }
         updateAll(updates, transaction, memory);
         if (selected == 0) {
-            throw Write.Bulk.noMatch(pattern, isPartial);
+            throw Write.Bulk.noMatch(
+                    pattern, isPartial, ValueFilter.noteOnInheritable(request.where(), pattern, head.schema()));
         }
         removals.forEach(transaction::remove);
     }

@@ -125,11 +125,14 @@ public final class LikelySecretSearch {
         }
         if (type.hasNames()) {
             shape.traits().add(ValueTrait.OBJECT);
-            LikelySecrets.markByContent(shape, name -> type.fields().stream()
-                    .filter(field -> field.getName().equals(name) && !field.isRepeated() && message.hasField(field))
-                    .findFirst()
-                    .map(field -> textOf(message.getField(field)))
-                    .orElse(null));
+            LikelySecrets.markByContent(
+                    shape,
+                    name -> type.fields().stream()
+                            .filter(field ->
+                                    field.getName().equals(name) && !field.isRepeated() && message.hasField(field))
+                            .findFirst()
+                            .map(field -> textOf(message.getField(field)))
+                            .orElse(null));
         }
     }
 

@@ -102,7 +102,8 @@ public final class LikelySecrets {
      */
     public static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
         for (String member : VALUE_NAMES) {
-            String value = shape.entries() != null || shape.members().containsKey(member) ? scalars.apply(member) : null;
+            String value =
+                    shape.entries() != null || shape.members().containsKey(member) ? scalars.apply(member) : null;
             if (value != null
                     && Stream.of("name", "key")
                             .map(scalars)

@@ -1,4 +1,4 @@
-package io.revtree.cli.command;
+package io.revtree.cli.advice;
 
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.request.AdviceCode;

@@ -1,4 +1,4 @@
-package io.revtree.cli.format;
+package io.revtree.cli.advice;
 
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
