@@ -181,7 +181,7 @@ public final class CommitOptions {
     }
 
     /**
-     * Returns these options with each commit taken back unless it is {@link ConfigRoot#confirmations confirmed} in time. The root keeps
+     * Returns these options with each commit rolled back unless it is {@link ConfigRoot#confirmations confirmed} in time. The root keeps
      * the deadline while it is open; see docs/guides/confirming.md. Such a commit throws {@link DeadlineException} if it would replace the
      * schema, and {@link UnreadableTreeException} if the tree has format version 1.
      *
@@ -195,7 +195,7 @@ public final class CommitOptions {
 
     /**
      * Returns these options as {@link #confirmWithin} does, for a deadline that can name a reconciler. The commit is then confirmed once
-     * all targets that it made due have applied it, and taken back at once when one of them fails permanently.
+     * all targets that it made due have applied it, and rolled back at once when one of them fails permanently.
      *
      * @param within the deadline
      * @return the new options

@@ -45,12 +45,12 @@ public interface ConfigObserver {
     default void commitFailed(String branch, Throwable fault, Duration time, int tries) {}
 
     /**
-     * Called once when a commit with a deadline is confirmed or taken back, if this root has done that or keeps the deadline. Several
+     * Called once when a commit with a deadline is confirmed or rolled back, if this root has done that or keeps the deadline. Several
      * processes can be told of one commit.
      *
      * @param branch the name of the branch
      * @param commit the commit that had the deadline
-     * @param isConfirmed true if the commit stays, false if it was taken back
+     * @param isConfirmed true if the commit stays, false if it was rolled back
      */
     default void deadlineEnded(String branch, CommitId commit, boolean isConfirmed) {}
 

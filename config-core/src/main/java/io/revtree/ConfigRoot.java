@@ -829,7 +829,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     /**
      * Returns the commits that wait for a confirmation, on all branches and of all processes. The caller is this root's author.
      *
-     * @return the means to list, confirm and take back
+     * @return the means to list, confirm and roll back
      * @see CommitOptions#confirmWithin
      */
     public Confirmations confirmations() {
@@ -840,7 +840,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * Returns the {@link #confirmations()} for another caller.
      *
      * @param caller the name that decisions are recorded with, and the author whose only waiting commit needs no id
-     * @return the means to list, confirm and take back
+     * @return the means to list, confirm and roll back
      */
     public Confirmations confirmations(String caller) {
         return confirmations(caller, Region.ALL);
@@ -852,7 +852,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      *
      * @param caller the name of the caller
      * @param visible the nodes that the caller may read
-     * @return the means to list, confirm and take back
+     * @return the means to list, confirm and roll back
      */
     public Confirmations confirmations(String caller, Region visible) {
         return parts.deadlines()

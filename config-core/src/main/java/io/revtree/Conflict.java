@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param theirs the node on the side that is merged, which for a transaction is its own edit; or null if it does not
  *     exist there
  * @param values the value of the field on each side; none if the whole node conflicts
- * @param reverted in a revert of several commits, the commit whose undoing conflicts; {@code ours} then has the newer ones undone.
+ * @param reverted in a revert of several commits, the commit whose revert conflicts; {@code ours} then has the newer ones reverted.
  *     Null in all other conflicts
  */
 public record Conflict(

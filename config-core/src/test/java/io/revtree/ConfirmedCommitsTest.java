@@ -126,7 +126,7 @@ class ConfirmedCommitsTest extends WaitingCommits {
                 .isInstanceOf(DeadlineException.class)
                 .hasMessageContaining("it stays (confirmed by bob)");
         assertThatThrownBy(() -> root.confirmations().confirm(takenBack))
-                .hasMessageContaining("was taken back by commit " + wayBack + " (rolled back by bob)")
+                .hasMessageContaining("was rolled back by commit " + wayBack + " (rolled back by bob)")
                 .matches(fault -> FaultKind.of(fault) == FaultKind.CONFLICT);
         assertThatThrownBy(() -> root.confirmations().extend(takenBack, TEN_MINUTES))
                 .isInstanceOf(DeadlineException.class);
@@ -295,7 +295,7 @@ class ConfirmedCommitsTest extends WaitingCommits {
         root.with(ANNA).merge("next");
         Sample.set(next, "1", "2");
         assertThatThrownBy(() -> root.with(ANNA).merge("next"))
-                .hasMessageContaining("confirm it or take it back first");
+                .hasMessageContaining("confirm it or roll it back first");
 
         root.merge("next");
 

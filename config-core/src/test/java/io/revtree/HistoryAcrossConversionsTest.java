@@ -200,7 +200,7 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
         root.setField("/devs/b", "legacy", "w");
 
         assertThatThrownBy(() -> root.prepareRevert(List.of("main", "main~1"), conflict -> MergeChoice.LEAVE))
-                .hasMessageContaining(root.at("main~1").commit().id() + " has brought a migration");
+                .hasMessageContaining(root.at("main~1").commit().id() + " contains a migration");
         var unused = root.prepareRevert(List.of("main~3", "main", "main~2"), conflict -> MergeChoice.LEAVE)
                 .submit();
 

@@ -188,8 +188,8 @@ class HistoryAcrossMigrationsTest extends MigratedTrees {
         root.setField("/devs/b", "legacy", "z");
         root.migrate(MIGRATION);
 
-        assertThatThrownBy(() -> root.revert("main")).hasMessageContaining("neither reverted nor cherry-picked");
-        assertThatThrownBy(() -> old.cherryPick("main")).hasMessageContaining("neither reverted nor cherry-picked");
+        assertThatThrownBy(() -> root.revert("main")).hasMessageContaining("cannot be reverted or cherry-picked");
+        assertThatThrownBy(() -> old.cherryPick("main")).hasMessageContaining("cannot be reverted or cherry-picked");
         assertThatThrownBy(() -> root.revert("main~1")).hasMessageContaining("/devs/b legacy");
         root.revert("main~2");
         root.cherryPick("old");

@@ -339,7 +339,7 @@ class MigrationTest extends MigratedTrees {
 
         assertThatThrownBy(() -> root.migrate(dropping("legacy")))
                 .isInstanceOf(DeadlineException.class)
-                .hasMessageContaining("confirm it or take it back first");
+                .hasMessageContaining("confirm it or roll it back first");
         assertThatThrownBy(() -> root.merge("old")).isInstanceOf(DeadlineException.class);
         assertThat(root.previewMerge("old").violations())
                 .extracting(Violation::rule)

@@ -117,7 +117,7 @@ class PatternTest {
                 "/devices/*/prots/*|did you mean /devices/*/ports/*?",
                 "/*/x/prots|did you mean /*/x/ports?",
                 "/devices|is a container, not a node; /devices/* matches its children",
-                "/devices/x/ports/seven|'seven' is not a key of ports; expected is port_no (a whole number of 32 bits)",
+                "/devices/x/ports/seven|'seven' is not a key of ports; expected port_no (a whole number of 32 bits)",
                 "/devices/x/vendor|'vendor' is a plain field, which belongs to its node, /devices/x",
                 "/health/x|the nodes there have no children",
                 "/quite/other|there are adapters, devices, health, inventory, logical_devices, notes"

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Taking a commit back removes its change, and nobody else's. */
+/** Rolling a commit back removes its change, and nobody else's. */
 class TakingBackTest extends WaitingCommits {
     @Test
     void laterChangesStayFieldByFieldAndAreListed() {

@@ -78,7 +78,7 @@ public class RedisReconcilers extends SideBySide {
         /** A new reader's question how far the newest commit has arrived. */
         public double newArrivalMillis;
 
-        /** The same for a commit from before the history, which is searched for a commit that takes it back. */
+        /** The same for a commit from before the history, which is searched for a commit that rolls it back. */
         public double oldArrivalMillis;
 
         /** From connecting to the store until a change that is made after the start has been called. */

@@ -133,7 +133,7 @@ class AccessCommandTest {
         check(issuers, "--who user:corp/carla").prints("rules      line 5");
         check(issuers, "--claim github/ref=refs/heads/main --claim github/repository_id=123")
                 .prints("rules      line 7");
-        check(issuers, "--claim github/ref=refs/heads/main").prints("rules      none holds for this caller");
+        check(issuers, "--claim github/ref=refs/heads/main").prints("rules      none applies to this caller");
     }
 
     @Test
@@ -187,7 +187,7 @@ class AccessCommandTest {
     void wrongArgumentsAreExplained() {
         revtree.run("access", "test", EXAMPLE).fails(2, "write revtree access check FILE");
         check(EXAMPLE, "/devices").fails(2, "the caller is missing");
-        check(EXAMPLE, "--require read").fails(2, "--require is about a path");
+        check(EXAMPLE, "--require read").fails(2, "--require needs a path");
         check(EXAMPLE, "/ --who token:a --require own").fails(2, "not own");
         check(EXAMPLE, "/ --who token:a --no-schema").fails(2, "leave out --no-schema");
         check(EXAMPLE, "--no-schema --who anna").fails(2, "write token:NAME");

@@ -169,7 +169,7 @@ class ConfirmingTest {
     void theQuestionExtendsAndTakesBack() throws IOException {
         try (AskingCommand set = setVlan(true)) {
             set.type("extend soon\nextend 5h\nrollback");
-            ended(set.end(), 1, "such as 10m", "\n5h", "was taken back by commit", "rolled back by tester");
+            ended(set.end(), 1, "such as 10m", "\n5h", "was rolled back by tester in commit");
         }
         assertThat(vlan()).isEqualTo("5");
     }
@@ -263,7 +263,7 @@ class ConfirmingTest {
             String goes = client.run("set", OLT, "vlan=8", "--confirm-within", "1s")
                     .out()
                     .strip();
-            ended(client.run("unconfirmed", "--wait", goes), 1, "was taken back", "not confirmed within 1s");
+            ended(client.run("unconfirmed", "--wait", goes), 1, "was rolled back", "not confirmed within 1s");
         }
     }
 
@@ -283,7 +283,7 @@ class ConfirmingTest {
                 List<String> command = new ArrayList<>(words);
                 command.add("--confirm-within=10m");
                 ended(client.run(command.toArray(String[]::new)), 0, "the server keeps the deadline");
-                ended(client.run("rollback"), 0, "was taken back");
+                ended(client.run("rollback"), 0, "was rolled back");
             }
             ended(client.run("merge", "other", "--confirm-within", "10m"), 0, "the server keeps the deadline");
             String merge = ended(client.run("confirm"), 0, "stays").out();
@@ -326,7 +326,7 @@ class ConfirmingTest {
                 new AskingCommand(url, false, "set", OLT, "vlan=7", "labels.site=Porto", "--confirm-within", "10m")) {
             set.commit();
             revtree.run("set", OLT, "vlan=9").commit();
-            Result rollback = ended(revtree.run("rollback"), 0, "was taken back", OLT, "vlan");
+            Result rollback = ended(revtree.run("rollback"), 0, "was rolled back", OLT, "vlan");
             assertThat(revtree.run("log", "--long", "-n", "1").out())
                     .startsWith(rollback.out().strip() + "\t");
             ended(set.end(), 1, "rolled back by tester", OLT);
@@ -352,7 +352,7 @@ class ConfirmingTest {
     @Test
     void theListHasTheTimeThatIsLeft() {
         String id = waiting(OLT);
-        ended(revtree.run("confirm", "--extend", "5h"), 0, "is taken back in 5h");
+        ended(revtree.run("confirm", "--extend", "5h"), 0, "will be rolled back in 5h");
         assertThat(revtree.run("unconfirmed").lines())
                 .singleElement()
                 .asString()
@@ -379,7 +379,8 @@ class ConfirmingTest {
         }
         revtree.run("__complete", "--", "words", "get", "/d").succeeds();
         assertThat(exists("/adapters/xgs")).isFalse();
-        assertThat(ended(revtree.run("unconfirmed"), 0, "was taken back").out()).startsWith(shortId(id) + "\toverdue");
+        assertThat(ended(revtree.run("unconfirmed"), 0, "was rolled back").out())
+                .startsWith(shortId(id) + "\toverdue");
         revtree.run("get", "/adapters/xgs").succeeds();
     }
 
@@ -387,7 +388,7 @@ class ConfirmingTest {
     void theRequestComesBeforeOverdueCommitsAreTakenBack() {
         String late = overdue(OLT);
         String other = overdue("/adapters/xgs");
-        ended(revtree.run("confirm", late), 0, shortId(late) + " stays", shortId(other) + " was taken back");
+        ended(revtree.run("confirm", late), 0, shortId(late) + " stays", shortId(other) + " was rolled back");
         assertThat(exists(OLT)).isFalse();
         assertThat(exists("/adapters/xgs")).isTrue();
     }
@@ -395,7 +396,7 @@ class ConfirmingTest {
     @Test
     void overdueCommitsAreTakenBackAlsoIfTheRequestFails() {
         String id = overdue(OLT);
-        ended(revtree.run("rollback", "main~1"), 1, shortId(id) + " was taken back");
+        ended(revtree.run("rollback", "main~1"), 1, shortId(id) + " was rolled back");
         assertThat(exists(OLT)).isTrue();
     }
 
@@ -448,7 +449,7 @@ class ConfirmingTest {
     void aPruneNamesTheCommitsThatKeepHistory() {
         String id = waiting(OLT);
         ended(revtree.run("prune", "--last", "1"), 0, "the history since the unconfirmed commit " + shortId(id));
-        ended(revtree.run("rollback"), 0, "was taken back");
+        ended(revtree.run("rollback"), 0, "was rolled back");
         revtree.run("prune", "--last", "1").succeeds();
     }
 }

@@ -61,7 +61,7 @@ class DemonstrationIT {
                         "simulated-devices: 1000 of 1000 applied",
                         "980 devices inherit",
                         "simulated-devices: 980 targets",
-                        " was taken back by commit ",
+                        " was rolled back in commit ",
                         "the check failed",
                         "# Only /devices/onu-01-00 got the change",
                         "--store rocksdb:here/store",

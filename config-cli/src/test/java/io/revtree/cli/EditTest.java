@@ -225,7 +225,7 @@ class EditTest {
         revtree.onTerminal();
         editor("true", "sed -i '/^=======/d' \"$1\"", "true");
         assertThat(revtree.run("edit", "--resume", kept).code()).isEqualTo(1);
-        assertThat(shown(2).get(0)).contains("mark of a conflict", "line ");
+        assertThat(shown(2).get(0)).contains("conflict marker", "line ");
         assertThat(revtree.run("get", OLT).out()).contains("\"vlan\": 7");
         assertThat(left()).containsExactly(kept);
     }

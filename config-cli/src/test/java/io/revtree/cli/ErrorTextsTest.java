@@ -42,6 +42,7 @@ class ErrorTextsTest {
     /** The classes that work on such a text without relying on its words. */
     private static final Set<String> INDEPENDENT_OF_WORDS = Set.of(
             "CommitInfo", // the message of a commit
+            "DeadlineLines", // avoids saying "rolled back" twice
             "FaultList", // looks for the id of an object
             "InputFaults", // limits the length
             "LiveConnector", // cuts the text out of its JSON

@@ -59,7 +59,7 @@ class ErrorWordsTest {
     @Test
     void setOfAChildFieldNamesItsOwnPath() {
         revtree.run("set", "/devices/olt-1", "--json", "{\"ports\": [{\"port_no\": 1}]}")
-                .fails(1, "carries children in 'ports'", "change children at their own paths");
+                .fails(1, "contains children in 'ports'", "change children at their own paths");
     }
 
     @Test

@@ -48,7 +48,7 @@ class FieldPathsTest {
 
     private void undo(String field) {
         CommandLineRun.Result result = revtree.run("undo", WEB, field);
-        assertThat(result.err()).contains("took back 1 change");
+        assertThat(result.err()).contains("undid 1 change");
     }
 
     @Test
@@ -111,7 +111,7 @@ class FieldPathsTest {
         revtree.run("get", WEB, "--field", "routes", "--format", "yaml")
                 .prints("- name: rest", "  match:", "    prefix: /", "  cluster: z");
         set("routes[0]=null", "routes[name=rest].cluster=y").fails(2, "given twice");
-        set("routes[0].cluster=y", "routes[0].redirect.prefix=/").fails(1, "stands beside cluster");
+        set("routes[0].cluster=y", "routes[0].redirect.prefix=/").fails(1, "is set together with cluster");
     }
 
     @Test

@@ -175,7 +175,7 @@ class FolderFilesTest {
         patterns("/");
         write("root.yaml", "devices:\n- id: a\n  snmp_community: hunter2");
         assertErrors(
-                "root.yaml:3:19: devices[0].snmp_community is a secret in the clear; replace it with the text that revtree seal");
+                "root.yaml:3:19: devices[0].snmp_community is a secret in plain text; replace it with the text that revtree seal");
         for (String slip :
                 List.of("snmp_community: *hunter2", "snmp_community: [hunter2]", "snmp_comunity hunter2: x")) {
             write("root.yaml", "devices:\n- " + slip);

@@ -76,7 +76,7 @@ class HaltRemedyTest {
                           | no such VLAN
                         suspect: ID by anna: Renumber (/devices/olt-2)
                         held: every later change of vlan
-                        to take the suspect back:
+                        to revert the suspect:
                           revtree revert ID
                     """.replace("ID", bad));
             assertThat(as("north").run("status").out()).contains("HALT").doesNotContain(bad, "anna");

@@ -114,7 +114,7 @@ class InferExtendTest {
         assertThat(shell.attempt("revtree infer --extend in").err()).contains("c.yaml", "into a new container");
         file("in/c.yaml", "{a: 1,\n password:hunter2}");
         assertThat(shell.attempt("revtree infer in").err())
-                .contains("c.yaml:2:", "put a blank")
+                .contains("c.yaml:2:", "put a space")
                 .doesNotContain("hunter2");
     }
 
@@ -410,13 +410,13 @@ class InferExtendTest {
     @Test
     void aTableKeepsItsVersionsAndItsOtherChangesAreNamed() {
         file("t.csv", "id,version,eol\n1,6.0\n2,1.1,x \n");
-        assertThat(shell.adopt("t.csv").err()).contains("short rows", "outer blanks");
+        assertThat(shell.adopt("t.csv").err()).contains("short rows", "leading and trailing spaces");
         assertThat(shell.run("revtree export").out()).contains("\"6.0\"");
 
         file("t.csv", "id,version\nA7,1\n");
         assertThat(shell.attempt("revtree import t.csv /t --extend").err())
-                .contains("keys that cannot widen")
-                .doesNotContain("short rows", "outer blanks");
+                .contains("keys whose type cannot change")
+                .doesNotContain("short rows", "leading and trailing spaces");
     }
 
     @Test

@@ -64,7 +64,7 @@ class KeysTest {
         revtree.run("keygen", key).fails(1, "never overwritten");
         revtree.run("keygen", "-").fails(2, "never prints a private key");
         assertThat(made.out()).isEqualTo(Keyring.read(Path.of(key)).publicKey() + "\n");
-        assertThat(made.err()).contains(newestId(), "a lost key loses the secrets", "--seal-with " + key);
+        assertThat(made.err()).contains(newestId(), "without the key, the secrets are lost", "--seal-with " + key);
         assertThat(revtree.store()).doesNotExist();
     }
 

@@ -226,7 +226,7 @@ class MigrateTest {
         done("set", "/devs/b", "note=new", "legacy=z");
         dropLegacy();
 
-        revtree.run("undo").fails(1, "has brought a migration");
+        revtree.run("undo").fails(1, "contains a migration");
         done("undo", "/devs/b");
         assertThat(done("get", "/devs/b").out()).isEqualToIgnoringWhitespace("{\"id\": \"b\"}");
         done("restore", "/devs/b", "main~2");

@@ -88,7 +88,7 @@ class NestedValuesTest {
         revtree.run("cherry-pick", set).commit();
         revtree.run("cherry-pick", undo).commit();
 
-        assertThat(revtree.run("undo", WEB, field).err()).contains("took back 1 change");
+        assertThat(revtree.run("undo", WEB, field).err()).contains("undid 1 change");
 
         revtree.run("get", WEB, "--field", field).prints("lab");
     }

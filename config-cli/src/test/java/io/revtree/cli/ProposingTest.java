@@ -104,7 +104,7 @@ class ProposingTest {
 
         Result takenBack = anna.runWith("rollback\n", "land", "1");
         assertThat(takenBack.code()).as(takenBack.err()).isEqualTo(1);
-        assertThat(takenBack.err()).contains("was taken back");
+        assertThat(takenBack.err()).contains("was rolled back");
         assertThat(anna.run("get", OLT).out()).contains("\"vlan\": 5");
     }
 

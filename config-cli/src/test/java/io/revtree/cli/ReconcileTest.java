@@ -304,7 +304,7 @@ class ReconcileTest extends ReconciledLab {
     void inABackupAndInItsCopyEveryReconcilerIsPausedWithAllTargetsDue() {
         String backup = "rocksdb:" + folder.resolve("backup");
         String restored = "memory:restored-" + folder.getFileName();
-        String note = "in the copy, these reconcilers are paused with all targets due: push;";
+        String note = "in the copy, these reconcilers are paused: push;";
         try (RunningCommand push = start("/switches/*", "true")) {
             awaitArrival(push);
             assertThat(cli.run("backup", folder.resolve("backup").toString()).err())
@@ -407,7 +407,7 @@ class ReconcileTest extends ReconciledLab {
 
             var wait = cli.run("status", "--wait", "main");
             assertThat(wait.out()).contains("1 of 2 applied, 1 due, 1 absent");
-            assertThat(wait.err()).contains("left out, such as /switches/a").doesNotContain("not arrived");
+            assertThat(wait.err()).contains("left out, such as /switches/a").doesNotContain("was not applied to");
             assertThat(cli.run(
                                     "rm",
                                     "/switches/a",

@@ -94,7 +94,7 @@ class RevokedApprovalTest {
         String next = issue(HOUR);
 
         as(anna).run("land", "1").fails(1, "needs 1 more approval");
-        assertThat(review()).contains("the token with which ben has approved was revoked");
+        assertThat(review()).contains("the token that ben approved with was revoked");
 
         approve(next);
         succeed(anna, "land", "1");

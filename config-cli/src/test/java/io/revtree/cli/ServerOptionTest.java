@@ -151,7 +151,7 @@ class ServerOptionTest {
                 .run("ls", "--server", served.url())
                 .succeeds();
         revtree.with("REVTREE_SERVER", "nothing:").run("ls", "--store", store).succeeds();
-        revtree.run("ls", "--store", store, "--token-file", "token").fails(2, "--token-file is the login at --server");
+        revtree.run("ls", "--store", store, "--token-file", "token").fails(2, "--token-file works only with --server");
     }
 
     @ParameterizedTest

@@ -162,7 +162,7 @@ class TablesTest {
         load("a,hunter2\nb,hunter3").fails(1, "no row of headings");
         load("name,serial_no\na,\"open\nb,x\n").fails(1, "row 2", "quotes");
         load("name\na", "/").fails(1, "not a container");
-        assertThat(load("name,vlan\na,1\nTotal,1").err()).contains("stdin:3:1: Total looks like a row of sums");
+        assertThat(load("name,vlan\na,1\nTotal,1").err()).contains("stdin:3:1: Total looks like a row of totals");
         assertThat(load("vlan\n1").err()).contains("give the table name");
         assertThat(load("name,ports\na,[]").err()).contains("is a child");
         assertThat(load("_path,asn\n/peers/0,1").err()).contains("path of a node in /devs");

@@ -210,7 +210,7 @@ class WritingTest {
         revtree.run("set", "/devices/olt-1", "installed=yesterday")
                 .fails(1, "revtree: installed: \"yesterday\" is not a time; write it as in \"2026-01-31T12:00:00Z\"");
         revtree.run("set", "/devices/olt-1", "mac_address=a", "ipv4_address=b")
-                .fails(1, "revtree: ipv4_address: stands beside mac_address; only one of the two can be set");
+                .fails(1, "revtree: ipv4_address: is set together with mac_address; only one of the two can be set");
         revtree.run("set", "/devices/olt-1", "labels={site}")
                 .fails(1, "revtree: labels: not JSON: names are written in quotes: \"site\"");
         revtree.run("set", "/adapters/xgs", "config.retries=x").fails(1, "revtree: config.retries: \"x\" is not");

@@ -30,7 +30,7 @@ class YamlKeysTest {
                         "codes: {010: x}", "010 means one thing in YAML 1.1",
                         "codes: {<<: {010: x}}", "010 means one thing in YAML 1.1",
                         "codes: {16: x, 0x10: y}", "$.codes.0x10 of M: is the same key as \"16\"",
-                        "codes: {1: x, '1': y}", "\"1\" stands twice",
+                        "codes: {1: x, '1': y}", "\"1\" occurs twice",
                         "flags: {true: x, TRUE: y}", "is the same key as \"true\"",
                         "flags: {yes: x}", "yes means one thing in YAML 1.1")
                 .forEach((yaml, problem) ->

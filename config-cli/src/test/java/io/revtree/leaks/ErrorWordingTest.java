@@ -28,7 +28,7 @@ class ErrorWordingTest {
             JSON | {"config": [{"endpoints": []}]} | $.config of access.Adapter: a list stands where an object belongs
             JSON | {"vendr": "hunter2"}            | access.Adapter has no field vendr; did you mean vendor?
             YAML | {vendor:hunter2}                | line 1, column 16, $ of access.Adapter: access.Adapter has no such field; it has id,
-            YAML | vendor: *hunter2                | line 1, column 9: no anchor ends before this alias; put a text that begins with * into quotes
+            YAML | vendor: *hunter2                | line 1, column 9: no anchor is complete before this alias; put a text that begins with * into quotes
             YAML | vendor: @hunter2                | line 1, column 9: not YAML: it cannot be read here; put a text with special characters
             YAML | {vendor: hunter2                | not YAML: expected ',' or '}', but got <stream end>
             """)

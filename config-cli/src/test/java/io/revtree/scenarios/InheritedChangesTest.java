@@ -45,7 +45,7 @@ class InheritedChangesTest {
         assertThat(shell.run("schema", "--no-inherit-deep", "heirs.Host", "--dry-run")
                         .out()
                         .lines())
-                .contains("= effective change of 1 heir: /hosts/z");
+                .contains("= effective change of 1 inheriting node: /hosts/z");
 
         shell.run("export", "--dir", folder.toString(), "--split", "/defaults");
         Path file = folder.resolve("defaults.yaml");

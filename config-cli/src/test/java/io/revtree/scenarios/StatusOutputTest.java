@@ -88,7 +88,7 @@ class StatusOutputTest {
             calls.release(3);
 
             assertThat(early.code()).isEqualTo(1);
-            assertThat(early.err()).containsPattern("push: \\w{12} has not arrived at 3 targets within 0s\n");
+            assertThat(early.err()).containsPattern("push: \\w{12} was not applied to 3 targets within 0s\n");
             assertThat(wait.join().code()).isZero();
             assertThat(wait.join().out()).contains("audit: 4 of 4", push.name() + ": 3 of 3", "  runs in host-1\n");
         }
@@ -107,7 +107,7 @@ class StatusOutputTest {
         for (CommandLineRun each : List.of(shell, remote)) {
             Result wait = each.run("status", "--wait", commit, "--timeout", "1h");
             assertThat(wait.code()).isEqualTo(1);
-            assertThat(wait.err()).contains(commit.substring(0, 12) + " was taken back by commit " + rollback);
+            assertThat(wait.err()).contains(commit.substring(0, 12) + " was rolled back by commit " + rollback);
         }
         shell.run("show", rollback).succeeds();
     }

@@ -50,7 +50,7 @@ final class ClientSettings implements Cloneable {
         }
         if (url.startsWith("http:") && !LOOPBACK.contains(URI.create(url).getHost())) {
             throw new IllegalArgumentException(
-                    url + " would send the token over the network for all to read; write https://");
+                    url + " would send the token over the network unencrypted; write https://");
         }
         return url.replaceAll("/+$", "");
     }

@@ -74,7 +74,7 @@ public final class RevtreeClient implements AutoCloseable {
     }
 
     /**
-     * Takes back {@link #cache}, as a watch that reveals secrets requires.
+     * Cancels {@link #cache}, as a watch that reveals secrets requires.
      *
      * @return a client with this option
      */

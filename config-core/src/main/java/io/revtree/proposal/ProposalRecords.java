@@ -265,7 +265,7 @@ public final class ProposalRecords implements Workflow {
                 }
             }
         } catch (ConfigException e) {
-            LOG.warn("the proposals do not record that commit {} was taken back: {}", commit.id(), e.getMessage());
+            LOG.warn("the proposals do not record that commit {} was rolled back: {}", commit.id(), e.getMessage());
         }
     }
 

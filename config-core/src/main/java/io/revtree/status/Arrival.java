@@ -51,9 +51,9 @@ public record Arrival(
 
     /**
      * Returns whether every target has been applied from this commit or a later one, or needs no call for it. The arrival of a
-     * commit that was taken back is never complete, because the later commits lack its change.
+     * commit that was rolled back is never complete, because the later commits lack its change.
      *
-     * @return true if no target is waiting, and the commit was not taken back
+     * @return true if no target is waiting, and the commit was not rolled back
      */
     public boolean isComplete() {
         return isOnBranch && waiting == 0 && takenBackBy == null;

@@ -25,7 +25,7 @@ public interface Confirmations {
     /**
      * Returns the latest rollbacks, for people who have missed them.
      *
-     * @return at most five commits that were taken back and whose deadlines are less than a day old, the latest rollback first
+     * @return at most five commits that were rolled back and whose deadlines are less than a day old, the latest rollback first
      */
     default List<DeadlineStatus> takenBack() {
         return List.of();
@@ -40,11 +40,11 @@ public interface Confirmations {
     DeadlineStatus status(@Nullable String revision);
 
     /**
-     * Lets a commit stay, also one whose time is over but that nobody has begun to take back. Confirming again does nothing.
+     * Lets a commit stay, also one whose time is over but that nobody has begun to roll back. Confirming again does nothing.
      *
      * @param revision the commit, or null
      * @return its new state; {@code CONFIRMING} with a problem if its merge commit could not be made yet
-     * @throws DeadlineException of the kind {@code CONFLICT} if the commit is taken back
+     * @throws DeadlineException of the kind {@code CONFLICT} if the commit is rolled back
      */
     DeadlineStatus confirm(@Nullable String revision);
 
@@ -60,17 +60,17 @@ public interface Confirmations {
     DeadlineStatus extend(@Nullable String revision, Duration more);
 
     /**
-     * Takes a commit back now. Doing so again does nothing.
+     * Rolls a commit back now. Doing so again does nothing.
      *
      * @param revision the commit, or null
-     * @return its new state, with the commit that took it back
+     * @return its new state, with the commit that rolled it back
      * @throws DeadlineException of the kind {@code CONFLICT} if the commit is confirmed
      * @throws io.revtree.RejectedChangeException if a before hook vetoes; keepers of deadlines then try again
      */
     DeadlineStatus rollback(@Nullable String revision);
 
     /**
-     * Does once what keepers of deadlines do all the time: takes back overdue commits, confirms applied ones, and finishes the work
+     * Does once what keepers of deadlines do all the time: rolls back overdue commits, confirms applied ones, and finishes the work
      * of processes that died. A commit for which that fails gets a {@link DeadlineStatus#problem problem}.
      *
      * @return the commits that have ended by this call

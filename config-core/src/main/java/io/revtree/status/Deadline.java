@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time within which a commit must be confirmed, or else is taken back. Immutable.
+ * The time within which a commit must be confirmed, or else is rolled back. Immutable.
  *
  * @param within from a second to a day, counted from the commit
  * @param reconciler the reconciler that confirms the commit by applying it; null if only a caller does

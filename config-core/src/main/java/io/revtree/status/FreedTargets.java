@@ -8,6 +8,6 @@ import java.util.List;
  *
  * @param freed the number of targets that were held
  * @param commits the held commits that these targets get, the newest first
- * @param isComplete false if older commits may come along too, which are too many to list or were pruned
+ * @param isComplete false if older commits may be sent too, which are too many to list or were pruned
  */
 public record FreedTargets(long freed, List<CommitId> commits, boolean isComplete) {}

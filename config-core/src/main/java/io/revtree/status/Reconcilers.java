@@ -92,7 +92,7 @@ public interface Reconcilers {
      * @param revision a branch, a tag or the id of a commit; it is resolved once
      * @param timeout the longest wait
      * @return the last answer, which {@link Arrival#isComplete is complete} unless the time ran out, or the commit is not on the
-     *     branch, was taken back or is {@linkplain Arrival#halted halted}
+     *     branch, was rolled back or is {@linkplain Arrival#halted halted}
      * @throws StoreUnavailableException if the store does not answer when the time runs out
      * @throws InterruptedException if the thread is interrupted
      */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes the paths of the first targets that have halted it
  * @param waves its waves so far, and the fewest that can follow
  * @param last the number of targets for which no wave waits: absent ones, and those whose failures are tolerated
- * @param carries the names of its changes, for people: fields, nodes that are read, or a word such as {@code (removal)}
+ * @param carries the names of its changes, for people: fields, nodes that are read, or words such as {@code removed targets}
  * @param heldPlaces the fields and containers in which its halt holds all changes, for people
  * @param held the number of sound targets that its halt holds, or of its own targets that another halt holds
  * @param steps its waves as people see them, by their positions in the policy's sizes. One position can take several waves

@@ -51,10 +51,10 @@ public record RolloutHalt(
     /**
      * A command that ends a halt, or is the next step to its end.
      *
-     * @param purpose its effect and its condition, for people, such as {@code to take the suspect back}
+     * @param purpose its effect and its condition, for people, such as {@code to revert the suspect}
      * @param action the first word of the command, such as {@code revert}, {@code rollback}, {@code restore}, {@code retry} or {@code rollout}
      * @param command all words after {@code revtree}, quoted for a POSIX shell
-     * @param commits the commits whose changes it takes back, the newest first
+     * @param commits the commits whose changes it reverses, the newest first
      */
     public record Remedy(String purpose, String action, String command, List<CommitId> commits) {}
 }

@@ -221,7 +221,7 @@ class DeadlineTimingTest {
 
             Confirmations confirmations = vetoing.root.confirmations();
             assertThatThrownBy(() -> confirmations.rollback(id)).isInstanceOf(RejectedChangeException.class);
-            assertThatThrownBy(() -> confirmations.confirm(id)).hasMessageContaining("it is being taken back");
+            assertThatThrownBy(() -> confirmations.confirm(id)).hasMessageContaining("it is being rolled back");
 
             pass(ofSeconds(20));
             assertThat(vetoing.seesTheChange()).isFalse();

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * with alert rules. Thread-safe.
  *
  * <p>A scrape reads the commits from the store once, and waits at most two seconds for them. The values are NaN while the store does not
- * answer. The gauges take nothing back.
+ * answer. The gauges roll nothing back.
  */
 public final class DeadlineMetrics implements AutoCloseable {
 

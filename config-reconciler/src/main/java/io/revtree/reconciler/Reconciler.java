@@ -482,7 +482,7 @@ public final class Reconciler implements AutoCloseable {
             }
             if (policy.hasIdentity()) {
                 throw new IllegalArgumentException(
-                        "an agent finds its target by path, so a reconciler for agents has no identity");
+                        "an agent finds its target by path, so a reconciler for agents takes no identity field");
             }
             AgentSettings agents = new AgentSettings(reads, readsReferences, isSealed, limits());
             Ledger unused = register(policy, agents);

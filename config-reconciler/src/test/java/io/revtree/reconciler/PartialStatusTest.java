@@ -89,7 +89,7 @@ class PartialStatusTest extends Campuses {
 
         assertThat(reading(root, "/sites/**").targets("push", TargetQuery.ALL))
                 .map(TargetStatus::error)
-                .containsExactly("the error is for those who may read all that the call has read");
+                .containsExactly("the error is hidden, because you may not read all nodes that the call has read");
         assertThat(reading(root, "/sites/**", "/profiles/lab").targets("push", TargetQuery.ALL))
                 .map(TargetStatus::error)
                 .containsExactly("mtu 9000");
@@ -134,6 +134,6 @@ class PartialStatusTest extends Campuses {
                         .status("push")
                         .rollouts())
                 .extracting("held", "halted", "open")
-                .containsExactly(1L, "a roll-out is halted; an admin sees why", List.of());
+                .containsExactly(1L, "a roll-out is halted; an admin can see why", List.of());
     }
 }

@@ -66,7 +66,7 @@ class TakingBackTest extends Campuses {
         assertThat(root.head().commit().message()).startsWith("push failed permanently: ");
         assertThat(arrived(root)).containsExactly("s0", "s0", "s1", "s1");
         assertThat(vlans.values()).containsOnly(1);
-        assertThat(status(root).paused()).contains("too many targets failed").doesNotContain("taken back");
+        assertThat(status(root).paused()).contains("too many targets failed").doesNotContain("rolled back");
     }
 
     @Test
@@ -91,7 +91,7 @@ class TakingBackTest extends Campuses {
         root.confirmations().rollback(null);
 
         await(() -> status(root, "s0").attempts() == 2);
-        assertThat(status(root).paused()).endsWith("taken back are not held (1 left)");
+        assertThat(status(root).paused()).endsWith("rolled back are not held (1 left)");
         retries.release();
         awaitState(root, "s0", State.APPLIED);
         assertThat(calls()).containsExactly("s0", "s0", "s0");
@@ -180,7 +180,7 @@ class TakingBackTest extends Campuses {
         first.close();
 
         assertThatNoCallCanBegin(root);
-        assertThat(status(root).paused()).doesNotContain("taken back");
+        assertThat(status(root).paused()).doesNotContain("rolled back");
         root.reconcilers().resume("push");
         start(root);
         assertThat(arrived(root)).containsExactly("s0");

@@ -82,7 +82,7 @@ class HaltsTest {
         fleet.run(10, push -> push.tolerate(5), () -> {
             fleet.setMtu(REFUSED);
             assertThat(fleet.callsIn(30)).isEqualTo("s0");
-            assertThat(fleet.rollouts().halted()).contains("no target has succeeded");
+            assertThat(fleet.rollouts().halted()).contains("before any had succeeded");
         });
     }
 

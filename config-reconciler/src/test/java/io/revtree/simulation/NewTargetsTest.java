@@ -33,7 +33,7 @@ class NewTargetsTest {
     private void assertOnlyTheAdditionIsHalted() {
         assertThat(fleet.rollouts().open()).singleElement().satisfies(rollout -> {
             assertThat(rollout.phase()).isEqualTo(Rollout.Phase.HALTED);
-            assertThat(rollout.carries()).containsExactly("(addition)");
+            assertThat(rollout.carries()).containsExactly("new targets");
             assertThat(rollout.causes()).containsExactly(path("new"));
         });
     }

@@ -196,7 +196,7 @@ final class RemedySimulation {
 
     /** Such a halt asks for a correction, which this operator cannot make. */
     private boolean isOfIllAddition(RolloutHalt halt) {
-        return halt.heldPlaces().equals(List.of("(addition)"))
+        return halt.heldPlaces().equals(List.of("new targets"))
                 && halt.causes().stream().map(StagedFleet::name).anyMatch(this::isIll);
     }
 

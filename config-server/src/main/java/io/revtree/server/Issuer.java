@@ -85,7 +85,7 @@ public record Issuer(
                 "shell-client must be the id of a second client; correct it, or remove it");
         require(
                 shellClientPublicSecret == null || shellClient != null,
-                "shell-client-public-secret is told to everybody, so it needs a client of its own; add shell-client");
+                "shell-client-public-secret is public, so it needs a client of its own; add shell-client");
     }
 
     /**

@@ -578,8 +578,8 @@ public final class RevtreeServer implements AutoCloseable {
                         "the server has issuers and no policy, and a token alone grants nothing; call access too");
             }
             if (accessFile != null && !hasLogin) {
-                throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
-                        + " file binds; leave out --no-login, and give each caller a token");
+                throw new IllegalArgumentException("without logins everybody is an admin, so the access file would have"
+                        + " no effect; leave out --no-login, and give each caller a token");
             }
             Issuers trusted = new Issuers(issuers == null ? List::of : issuers, issuerTime, issuerPatience);
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
@@ -668,9 +668,9 @@ public final class RevtreeServer implements AutoCloseable {
         /** Checks the settings of a server that other machines reach. */
         private void refuseUnprotected() {
             if (!isBehindProxy && tls == null) {
-                throw new IllegalArgumentException("other machines reach " + address
+                throw new IllegalArgumentException("other machines can reach " + address
                         + ", and the server has no TLS; give it a certificate with --cert and --key,"
-                        + " or put a proxy with TLS before it and say so with --behind-proxy");
+                        + " or put a proxy with TLS in front of it and say so with --behind-proxy");
             }
             if (!hasLogin && !isUnsafe) {
                 throw new IllegalArgumentException(

@@ -197,7 +197,7 @@ class AccessFileSyntaxTest {
             rules: [{who: token:a, write: /**, branches: }]                  | branches has no value
             rules: [{who: token:a, write: /**, branches: []}]                | branches is empty
             rules: [{who: token:a, read: /**, branches: main}]               | branches limits only write
-            rules: [{who: token:a, read: /, read: /**}]                      | stands twice
+            rules: [{who: token:a, read: /, read: /**}]                      | occurs twice
             rules: [{who: token:a, drive: /devices/a}]                       | drive must be a mapping
             rules: [{who: token:a, drive: {}}]                               | drive is empty
             rules: [{who: token:a, drive: {w: []}}]                          | name its targets

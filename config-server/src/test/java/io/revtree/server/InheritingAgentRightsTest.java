@@ -108,9 +108,9 @@ class InheritingAgentRightsTest {
         assertThat(limited.reconcilers().unsent("pull", "/hosts/x").changes()).isEmpty();
         assertThat(requireNonNull(limited.reconcilers().target("pull", "/hosts/x"))
                         .error())
-                .contains("may read all layers");
+                .contains("may not read all layers");
         assertThat(limited.failures())
                 .singleElement()
-                .matches(group -> group.suspects().isEmpty() && group.error().contains("may read all layers"));
+                .matches(group -> group.suspects().isEmpty() && group.error().contains("may not read all layers"));
     }
 }

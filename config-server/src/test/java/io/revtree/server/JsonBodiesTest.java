@@ -83,7 +83,7 @@ class JsonBodiesTest {
 
     @Test
     void noMemberOfACommitIsPassedOver() {
-        assertRefused(() -> commit("{\"edits\": [" + REMOVE + "], \"edits\": [" + REMOVE + "]}"), "stands twice");
+        assertRefused(() -> commit("{\"edits\": [" + REMOVE + "], \"edits\": [" + REMOVE + "]}"), "occurs twice");
         assertRefused(() -> commit("{\"edits\": [" + REMOVE + "], \"bse\": \"main\"}"), "bse", "base");
         assertRefused(() -> edit("remove", "\"value\": {\"vlan\": 7}"), "$.edits[0].value", "remove");
         assertRefused(() -> edit("move", "\"from\": \"/\""), "from");

@@ -94,9 +94,10 @@ class LayerRightsTest {
     void gainingALayerNeedsReadAndForItsSecretsReveal() {
         Write join = set("/hosts/h1", "groups[+]=vault");
         assertThatThrownBy(() -> write(join, HOSTS))
-                .hasMessageStartingWith("ann may not read /groups/vault, from which");
+                .hasMessageStartingWith(
+                        "ann may not let a node inherit from /groups/vault without the right to read it");
         assertThatThrownBy(() -> write(join, HOSTS, GROUPS))
-                .hasMessageStartingWith("ann may not reveal the secrets of /groups/vault");
+                .hasMessageStartingWith("ann may not let a node inherit the secrets of /groups/vault");
         assertThat(write(join, HOSTS, Grant.reading("/groups/vault"), REVEAL).isCommitted())
                 .isTrue();
     }
@@ -105,12 +106,12 @@ class LayerRightsTest {
     void noKindOfWriteGainsAHiddenLayer() {
         assertThat(waysBack("/hosts/x", "groups=[]"))
                 .allSatisfy(way -> assertThatThrownBy(() -> way.accept(fleet.as("ann", HOSTS)))
-                        .hasMessageContaining("may not read /groups/vault"));
+                        .hasMessageContaining("may not let a node inherit from /groups/vault"));
         assertThatThrownBy(() -> write(Write.Edits.of(new Edit.Move("/hosts/h1", "/hosts/n")), HOSTS))
-                .hasMessageContaining("may not read /groups/core");
+                .hasMessageContaining("may not let a node inherit from /groups/core");
         long id = fleet.propose(set("/hosts/h1", "groups[+]=vault"));
         assertThatThrownBy(() -> fleet.as("ann", HOSTS).proposals().land(id, null, 0))
-                .hasMessageContaining("may not read /groups/vault");
+                .hasMessageContaining("may not let a node inherit from /groups/vault");
     }
 
     @Test

@@ -106,7 +106,7 @@ class PageBranchesIT {
                     .merge("rollout", conflict -> MergeChoice.THEIRS);
             browser.go("/tree/devices/olt-01");
             assertThat(browser.find("main tr", "vlan").getText())
-                    .contains("planning", "merged by", "Carla", "Put back to 78");
+                    .contains("planning", "merged by", "Carla", "Undo to 78");
         }
     }
 }

@@ -89,8 +89,8 @@ class PageConcurrencyIT {
                     const page = {caller, branch: 'main', again() {}, go() {}, preview: (change) => preview(page, change)};
                     revert(page, [{id: '%s'}, {id: '%s'}]);""".formatted(first, second));
 
-            browser.find("dialog", "Undo 2 commits");
-            browser.find("dialog .conflict", "When undoing commit " + first.substring(0, 7));
+            browser.find("dialog", "Revert 2 commits");
+            browser.find("dialog .conflict", "When reverting commit " + first.substring(0, 7));
             assertThat(browser.all("dialog .conflict")).hasSize(1);
             browser.find("dialog label", "Take what was before").click();
             browser.commit();
@@ -126,11 +126,11 @@ class PageConcurrencyIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=main~1");
             colleaguePatches(DEVICE, "{\"vlan\": 13, \"model\": \"G5\"}");
-            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
+            browser.find("[aria-label^='Undo'][aria-label$=' vlan']").click();
             assertThat(browser.find("dialog .conflict").getText()).contains("13", "7");
             browser.find("dialog button", "Cancel").click();
 
-            browser.find("button", "Make it like this").click();
+            browser.find("button", "Restore this state").click();
             browser.find("dialog label", "Keep the other change").click();
             browser.commit();
             assertThat(device())
@@ -174,7 +174,7 @@ class PageConcurrencyIT {
             assertThat(notes()).containsExactly("third");
 
             browser.go("/tree/notes/0");
-            assertThat(browser.all("button[aria-label^='Put back']"))
+            assertThat(browser.all("button[aria-label^='Undo']"))
                     .as("the earlier value is that of another note")
                     .isEmpty();
 

@@ -126,9 +126,9 @@ class PageDailyWorkIT {
         browser.find(".progress button", "Stop").click();
         browser.release();
         assertThat(browser.all(".matches li")).isEmpty();
-        browser.find(".progress button", "Search on").click();
+        browser.find(".progress button", "Continue the search").click();
         browser.find("h1", "at least 100 nodes");
-        browser.find(".progress.paused button", "Search on").click();
+        browser.find(".progress.paused button", "Continue the search").click();
         browser.find("h1", "in 120 nodes");
     }
 

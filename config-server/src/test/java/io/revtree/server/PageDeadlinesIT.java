@@ -31,7 +31,7 @@ class PageDeadlinesIT {
             CommitOptions ben = CommitOptions.standard().author("ben").confirmWithin(Duration.ofHours(2));
             network.root.with(ben.message("<i>Retire</i>")).remove("/devices/olt-02");
             browser.find(".deadline", "<i>Retire</i>");
-            browser.find("button[aria-label^='Take back: Set vlan']").click();
+            browser.find("button[aria-label^='Roll back: Set vlan']").click();
             browser.find(".deadline.rolled-back", "rolled back by anna");
             assertThat(network.root
                             .refresh()
@@ -50,7 +50,7 @@ class PageDeadlinesIT {
             network.root.with(ben).remove("/devices/olt-01");
             browser.find("[role=timer]");
             network.server.close();
-            browser.find(".deadlines .warning", "The time runs on");
+            browser.find(".deadlines .warning", "The deadline keeps running");
             String before = browser.find("[role=timer]").getText();
             browser.awaitOtherText("[role=timer]", before);
         }
@@ -95,7 +95,7 @@ class PageDeadlinesIT {
             browser.go("/tree/");
             browser.reload();
             assertThat(browser.find(".deadlines section", "Second").getText())
-                    .contains("Taken back")
+                    .contains("Rolled back")
                     .doesNotContain("First");
         }
     }
@@ -130,14 +130,14 @@ class PageDeadlinesIT {
             }
             browser.resize(1360, 600);
             browser.go("/tree/devices/olt-02");
-            browser.find(".deadline", "4 commits were taken back");
+            browser.find(".deadline", "4 commits were rolled back");
             assertThat(browser.all(".deadline")).hasSize(1);
             assertThat(browser.violations()).isEmpty();
             PagePicturesIT.take(browser, "rollbacks.png");
 
             network.root.with(waiting.message("Mine")).remove("/devices/olt-01");
             browser.reload();
-            browser.find(".deadline button", "Take back").click();
+            browser.find(".deadline button", "Roll back").click();
             browser.find(".rolled-back", "Mine");
             browser.find(".deadline button", "Dismiss all").click();
             browser.reload();

@@ -114,7 +114,7 @@ class PageFormsIT {
         try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables/a");
             assertThat(browser.find("main tr", "twin").getText()).contains("cleared");
-            browser.find("[aria-label^='Put back'][aria-label$=' twin']").click();
+            browser.find("[aria-label^='Undo'][aria-label$=' twin']").click();
             browser.commit();
 
             assertThat(cable("a")).contains("\"twin\":{\"length\":5,\"item\":2}");

@@ -93,7 +93,7 @@ class PageIT {
                     .contains("12")
                     .contains("Bruno");
 
-            operator.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
+            operator.find("[aria-label^='Undo'][aria-label$=' vlan']").click();
             WebElement preview = operator.find("dialog[open]");
             assertThat(preview.getText()).contains("12").contains("7").contains("anna");
             operator.find("dialog button.main").click();
@@ -192,7 +192,7 @@ class PageIT {
     void aPreviewHasNoLinksThatWouldLeaveIt() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
-            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
+            browser.find("[aria-label^='Undo'][aria-label$=' vlan']").click();
 
             assertThat(browser.find("dialog .place").getText()).contains("/devices/olt-01");
             assertThat(browser.all("dialog a")).isEmpty();
@@ -326,10 +326,10 @@ class PageIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?at=" + first);
             assertThat(browser.find("main tr", "vlan").getText()).contains("7").contains("now 12");
-            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
+            browser.find("[aria-label^='Undo'][aria-label$=' vlan']").click();
             browser.find("dialog button.main").click();
             browser.awaitGone("dialog");
-            browser.awaitGone("[aria-label^='Put back'][aria-label$=' vlan']");
+            browser.awaitGone("[aria-label^='Undo'][aria-label$=' vlan']");
 
             assertThat(device("/devices/olt-01").getVlan()).isEqualTo(7);
             assertThat(device("/devices/olt-01").getVendor()).isEqualTo("Lumen");
@@ -403,7 +403,7 @@ class PageIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.resize(1280, 500);
             browser.go(DEVICE + "?at=main~2");
-            browser.find("button", "Make it like this").click();
+            browser.find("button", "Restore this state").click();
             WebElement dialog = browser.find("dialog[open]");
             browser.press("!");
 
@@ -421,8 +421,7 @@ class PageIT {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
             assertThat(browser.find("main tr", "vlan").getText()).contains("12", "At or before");
-            assertThat(browser.all("[aria-label^='Put back'][aria-label$=' vlan']"))
-                    .isEmpty();
+            assertThat(browser.all("[aria-label^='Undo'][aria-label$=' vlan']")).isEmpty();
             assertThat(browser.find(".actions").getText()).doesNotContain("Compare");
 
             browser.find("td .commit").click();
@@ -642,7 +641,7 @@ class PageIT {
                 assertThat(browser.violationsInTheDark()).as(place).isEmpty();
             }
             browser.go(DEVICE);
-            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
+            browser.find("[aria-label^='Undo'][aria-label$=' vlan']").click();
             browser.find("dialog[open]");
             assertThat(browser.violations()).as("the dialog").isEmpty();
             assertThat(browser.violationsInTheDark()).as("the dialog").isEmpty();

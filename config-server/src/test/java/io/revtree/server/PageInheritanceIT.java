@@ -285,7 +285,7 @@ class PageInheritanceIT {
                 willi.find("dialog .heir-changes", "the same change in 2 heirs");
                 willi.find("dialog button.main", "Propose change").click();
                 assertThat(willi.find(".review .heir-changes").getText())
-                        .contains("of 3 heirs", "the same change in 2 heirs", "/hosts/lab-1")
+                        .contains("of 3 nodes", "the same change in 2 nodes", "/hosts/lab-1")
                         .doesNotContain("edge-1");
                 assertAccessible(willi);
             }

@@ -46,7 +46,7 @@ class PageNestedIT {
         assertThat(texts(".minus .code, .plus .code")).containsExactly("cluster: web", "cluster: canary");
         assertThat(texts(".touched .code")).last().isEqualTo("- #1 /b");
         assertThat(browser.violations()).isEmpty();
-        browser.find(".plus button", "Put back").click();
+        browser.find(".plus button", "Undo").click();
         browser.commit();
 
         assertRoutes("shop", "/new api", "/a web", "/b web", "/c web");
@@ -85,7 +85,7 @@ class PageNestedIT {
         commit("Anna", "Import", "cleared", "/a web", "/b shop");
         browser.go(commit("Ben", "Clear", "cleared", "/a web", "/b "));
 
-        browser.find(".minus button", "Put back").click();
+        browser.find(".minus button", "Undo").click();
         browser.commit();
 
         assertRoutes("cleared", "/a web", "/b shop");
@@ -98,7 +98,7 @@ class PageNestedIT {
         commit("Carla", "Remove the route", "gone", "/a web", "/c web");
         browser.go(changed);
 
-        browser.find(".plus button", "Put back").click();
+        browser.find(".plus button", "Undo").click();
 
         browser.find(".notice", "was removed or replaced by a later commit");
     }
@@ -114,8 +114,7 @@ class PageNestedIT {
         assertThat(texts(".named .who b")).containsExactly("Anna", "Carla", "Ben");
         assertThat(texts(".type")).containsExactly("Router");
         assertThat(browser.violations()).isEmpty();
-        browser.find(".named button[aria-label^='Put back'][aria-label$='cluster']")
-                .click();
+        browser.find(".named button[aria-label^='Undo'][aria-label$='cluster']").click();
         browser.commit();
 
         assertRoutes("blamed", "/new api", "/a web", "/b web");

@@ -46,16 +46,16 @@ class PageOverviewIT {
                         .contains("olt-01 <b>refuses</b>", "Likely cause");
                 browser.find(".overview .ref", "Retire one");
                 browser.find(".last-hour", "3 nodes changed by 2 commits since the tree was created");
-                browser.find(".overview .deadline button", "Take back").click();
-                browser.find(".alarm h1", "2 targets failing · 1 commit taken back");
+                browser.find(".overview .deadline button", "Roll back").click();
+                browser.find(".alarm h1", "2 targets failing · 1 commit rolled back");
                 assertThat(browser.violations()).isEmpty();
                 assertThat(browser.violationsInTheDark()).isEmpty();
                 browser.find(".overview .deadline button", "Dismiss").click();
-                browser.find(".overview .deadline", "Taken back");
+                browser.find(".overview .deadline", "Rolled back");
 
                 browser.find(".cause a", "<b>Renumber</b>").click();
                 browser.awaitTitle("⚠ 2 targets failing – <i>plant</i> – <b>Renumber</b>");
-                browser.find("button", "Undo it").click();
+                browser.find("button", "Revert").click();
                 browser.commit();
                 root.reconcilers().pause(push.name(), "Olga");
                 browser.find("nav a", "Overview").click();

@@ -51,7 +51,7 @@ class PagePicturesIT {
             browser.find("tr", "night shift");
             take(browser, "node.png");
             browser.resize(1100, 770);
-            browser.find("[aria-label^='Put back'][aria-label$=' vlan']").click();
+            browser.find("[aria-label^='Undo'][aria-label$=' vlan']").click();
             browser.find("dialog[open]");
             take(browser, "change.png");
             browser.go("/branches");

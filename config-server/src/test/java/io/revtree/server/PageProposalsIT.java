@@ -84,10 +84,10 @@ class PageProposalsIT {
             ben.awaitGone(".top nav .count");
             assertThat(network.vlan(DEVICE)).isEqualTo(12);
 
-            anna.find(".deadline button", "Take back").click();
-            ben.find(".verdict", "taken back");
+            anna.find(".deadline button", "Roll back").click();
+            ben.find(".verdict", "rolled back");
             ben.go("/proposals?all=1");
-            ben.find(".ref .mark", "taken back");
+            ben.find(".ref .mark", "rolled back");
         }
     }
 
@@ -160,7 +160,7 @@ class PageProposalsIT {
             assertThat(network.root.head().commit().message()).contains("overridden");
 
             admin.go("/commit/" + network.root.head().commit().id());
-            admin.find("main button", "Undo it").click();
+            admin.find("main button", "Revert").click();
             admin.find("dialog button.main", "Propose change").click();
             admin.find(".review .after", "7");
 

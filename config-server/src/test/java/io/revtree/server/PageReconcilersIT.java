@@ -122,7 +122,7 @@ class PageReconcilersIT {
             assertThat(browser.find(".log li:nth-child(2) .marks", "1 failing").getText())
                     .contains("0 of 1");
             browser.find(".log li:nth-child(2) .commit").click();
-            browser.find(".delivery", "0 of 1 arrived");
+            browser.find(".delivery", "applied to 0 of 1 target");
             assertThat(browser.find(".own-targets").getText())
                     .contains("failing", FIRST)
                     .doesNotContain(SECOND);
@@ -173,15 +173,15 @@ class PageReconcilersIT {
 
             logIn(browser, Role.READ, "/log");
             browser.find(".log li:first-child .mark", "arrived");
-            browser.find(".log li:nth-child(2) .mark", "taken back");
+            browser.find(".log li:nth-child(2) .mark", "rolled back");
             assertThat(browser.violations()).isEmpty();
 
             browser.find(".log li:nth-child(2) .commit").click();
-            assertThat(browser.find(".delivery", "taken back").getText())
+            assertThat(browser.find(".delivery", "rolled back").getText())
                     .contains(push.name())
                     .doesNotContain("arrived");
             browser.find(".delivery a", "See the rollback commit").click();
-            browser.find(".delivery", "1 of 1 arrived");
+            browser.find(".delivery", "applied to 1 of 1 target");
         }
     }
 
@@ -260,7 +260,7 @@ class PageReconcilersIT {
 
             browser.find(".halt samp", "<olt-03> loses");
             browser.find(".halt a", SECOND);
-            browser.find(".halt button", "Undo 1 commit");
+            browser.find(".halt button", "Revert 1 commit");
             browser.find(".warning", push.name() + " is halted");
             assertThat(browser.violations()).isEmpty();
             browser.find(".halt", "7 further targets, and every later change of /adapters");
@@ -315,7 +315,7 @@ class PageReconcilersIT {
             browser.find(".stoppage", push.name() + ": halted roll-out");
             browser.find(".stoppage a", "See the remedies").click();
 
-            browser.find(".halt button", "Undo 2 commits");
+            browser.find(".halt button", "Revert 2 commits");
             assertThat(browser.find(".halt").getText())
                     .containsSubsequence(
                             "Failed", FIRST, MARKUP, "Suspects", "Renumber", "Carla", "<i>model</i>", "Ben");
@@ -326,7 +326,7 @@ class PageReconcilersIT {
             assertThat(browser.violationsInTheDark()).isEmpty();
 
             browser.find(".halt button").click();
-            browser.find("dialog", "Undo 2 commits");
+            browser.find("dialog", "Revert 2 commits");
             browser.commit();
             browser.awaitGone(".halt");
             browser.find(".counts", "3 of 3 applied");
@@ -373,7 +373,7 @@ class PageReconcilersIT {
             commitTwoSuspects(root, "lab");
             logIn(browser, Role.WRITE, "/reconcilers");
 
-            browser.find(".halt button", "Undo 2 commits").click();
+            browser.find(".halt button", "Revert 2 commits").click();
             browser.find("dialog footer", "Commits to lab");
             browser.commit();
 
@@ -392,9 +392,9 @@ class PageReconcilersIT {
             logIn(browser, Role.ADMIN, "/reconcilers?name=" + push.name());
 
             browser.find(".remedies code", "revtree rollback");
-            browser.find(".halt button", "Take back").click();
+            browser.find(".halt button", "Roll back").click();
 
-            browser.find(".deadline", "Taken back");
+            browser.find(".deadline", "Rolled back");
             browser.awaitGone(".halt");
         }
     }
@@ -421,11 +421,11 @@ class PageReconcilersIT {
                 }
             }
             try (Browser paul = guarded.logIn("paul", Role.WRITE, place)) {
-                paul.find(".reconciler .warning", "an admin sees why");
+                paul.find(".reconciler .warning", "an admin can see why");
                 assertThat(paul.all(".halt")).isEmpty();
             }
             try (Browser anna = guarded.logIn("anna", Role.WRITE, place)) {
-                anna.find(".halt button", "Undo 2 commits").click();
+                anna.find(".halt button", "Revert 2 commits").click();
                 anna.find("dialog button.main", "Propose change").click();
                 anna.find(".verdict", "Needs 1 approval");
                 assertThat(anna.find(".review .changes").getText()).contains(FIRST, "vlan", "model");

@@ -70,9 +70,9 @@ class PageRightsIT {
             rita.find(".key-only", "a part of this tree");
             assertThat(texts(rita, ".children a")).containsExactly("devices 1");
             rita.find(".children a").click();
-            rita.find(".rows", "only the key");
+            rita.find(".rows", "only some nodes below it");
             rita.find(".rows .item", "olt-01").click();
-            rita.find(".key-only", "only the key");
+            rita.find(".key-only", "only some nodes below it");
             assertThat(texts(rita, CONTROLS)).isEmpty();
             rita.find(".children a", "ports").click();
             rita.find(".rows", "uplink");
@@ -88,10 +88,10 @@ class PageRightsIT {
             assertThat(rita.find("main").getText()).contains("You may not see this", "rita may not");
             rita.go("/commit/" + hidden);
             assertThat(rita.find("main").getText())
-                    .contains("outside of what you may read")
+                    .contains("that you may not read")
                     .doesNotContain("1970", "Olga");
             rita.go("/branches");
-            assertThat(rita.find(".ref").getText()).contains("outside of what you may read");
+            assertThat(rita.find(".ref").getText()).contains("that you may not read");
             assertThat(texts(rita, CONTROLS)).isEmpty();
         }
     }
@@ -110,7 +110,7 @@ class PageRightsIT {
                     .contains("Edit", "Remove", "Undo the last change")
                     .doesNotContain("Rename");
             anna.find("button[aria-label='Confirm: Own']");
-            assertThat(anna.find(".deadline", "Other").getText()).doesNotContain("Take back");
+            assertThat(anna.find(".deadline", "Other").getText()).doesNotContain("Roll back");
 
             anna.go("/tree" + OTHER + "?edit=1");
             assertThat(texts(anna, CONTROLS)).containsExactly("Compare");
@@ -119,9 +119,9 @@ class PageRightsIT {
             anna.go("/tree" + OWN + "/ports");
             assertThat(texts(anna, CONTROLS)).contains("Add");
             anna.go("/commit/" + own);
-            assertThat(texts(anna, CONTROLS)).contains("Undo it", "Put back");
+            assertThat(texts(anna, CONTROLS)).contains("Revert", "Undo");
             anna.go("/commit/" + other);
-            assertThat(texts(anna, CONTROLS)).containsExactly("The tree then");
+            assertThat(texts(anna, CONTROLS)).containsExactly("The tree at this commit");
             anna.go("/branches");
             assertThat(anna.all("[aria-label^=Delete]"))
                     .map(button -> button.getDomAttribute("aria-label"))

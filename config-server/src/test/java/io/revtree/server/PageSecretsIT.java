@@ -241,10 +241,10 @@ class PageSecretsIT {
             assertOnlyBadgesIn(browser);
 
             browser.type(".top input", "site=Faro extra.key=hush-tunnel" + Keys.ENTER);
-            browser.find(".notice", "A secret cannot be searched by its value: extra.key");
+            browser.find(".notice", "Secrets cannot be searched by value, and extra.key");
             assertThat(browser.focused().getDomProperty("value")).isEmpty();
             browser.press("tunnels[key=hush-tunnel].peer=null", Keys.ENTER);
-            browser.find(".notice", "by its value: tunnels[key=x].peer");
+            browser.find(".notice", "by value, and tunnels[key=x].peer");
             browser.press("pasword=hush-first", Keys.ENTER);
             browser.find(".notice", "pasword");
             assertNoSecretIn(browser);
@@ -266,13 +266,13 @@ class PageSecretsIT {
             for (String operator : List.of("=", "!=", "<", " <= ", ">", ">=", " ~ ")) {
                 browser.go("/tree/routers");
                 browser.type(".top input", "password" + operator + "hush" + Keys.ENTER);
-                browser.find(".notice", "A secret cannot be searched");
+                browser.find(".notice", "Secrets cannot be searched");
                 browser.type("[name=where]", "site=Faro host_key" + operator + "hush" + Keys.ENTER);
-                browser.find("main output", "A secret cannot be searched");
+                browser.find("main output", "Secrets cannot be searched");
                 browser.type("[name=where]", "tunnels[key" + operator + "hush].peer=a" + Keys.ENTER);
                 browser.awaitOtherText(
                         "main output",
-                        "A secret cannot be searched by its value: host_key is one, or has one. The value was not sent.");
+                        "Secrets cannot be searched by value, and host_key is or contains a secret. The value was not sent.");
                 assertNoSecretIn(browser);
             }
         }

@@ -16,7 +16,7 @@ class PageSsoIT {
             sso.issuer.deny();
             browser.go("/tree/devices/olt-01?at=main");
             browser.find("button.issuer", "Log in with corp").click();
-            browser.find(".login .problem", "The login was declined at the issuer.");
+            browser.find(".login .problem", "The identity provider declined the login.");
             browser.find("button.issuer");
             assertThat(browser.violations()).isEmpty();
 

@@ -237,7 +237,7 @@ class PageTableIT {
             assertThat(browser.find("main").getText())
                     .contains("paused at /devices/d-09999")
                     .doesNotContain("Nothing", "No key", "No row");
-            browser.find("main a", "Search on").click();
+            browser.find("main a", "Continue the search").click();
             browser.find(".rows", "d-10000");
 
             browser.go("/tree/devices");

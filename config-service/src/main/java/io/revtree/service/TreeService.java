@@ -168,7 +168,7 @@ public interface TreeService {
     /**
      * Returns the commits that wait for a confirmation.
      *
-     * @return the means to list, confirm and take back, for this caller
+     * @return the means to list, confirm and roll back, for this caller
      */
     Confirmations confirmations();
 

@@ -107,7 +107,7 @@ class ProposalsTest {
         network.commit("work", "anna", 7, FREE);
 
         assertNeeds(1, id);
-        assertThat(whyVoid(id)).contains("not the one that bob has approved");
+        assertThat(whyVoid(id)).contains("altered after bob approved it");
         assertThatThrownBy(() -> network.as("cleo").approve(id, seen, 0)).isInstanceOf(UnexpectedChangeException.class);
         assertThat(network.approve("bob", id).approvals()).hasSize(1);
         assertThatThrownBy(() -> network.as("anna").land(id, seen, 0)).isInstanceOf(UnexpectedChangeException.class);

@@ -292,9 +292,9 @@ class RightsTest {
         assertThatThrownBy(() -> confirmations.confirm(hidden))
                 .hasMessageContaining("does not wait")
                 .hasMessageNotContainingAny("hidden", "both");
-        assertRefused(Reason.FORBIDDEN, "write all that it changed", () -> confirmations.confirm(both));
+        assertRefused(Reason.FORBIDDEN, "write everything that it changed", () -> confirmations.confirm(both));
         assertRefused(Reason.FORBIDDEN, "extend", () -> confirmations.extend(both, Duration.ofMinutes(1)));
-        assertRefused(Reason.FORBIDDEN, "take back", () -> confirmations.rollback(both));
+        assertRefused(Reason.FORBIDDEN, "roll back", () -> confirmations.rollback(both));
         assertThat(confirmations.rollback(own).state()).isEqualTo(DeadlineStatus.State.TAKEN_BACK);
     }
 

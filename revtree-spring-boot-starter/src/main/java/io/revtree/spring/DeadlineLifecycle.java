@@ -12,7 +12,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Keeps the deadlines of all commits while the application runs, if {@code revtree.keep-deadlines} says so. It starts after the beans, so
- * that their hooks and listeners see a commit that was overdue at the start being taken back.
+ * that their hooks and listeners see a commit that was overdue at the start being rolled back.
  */
 final class DeadlineLifecycle implements SmartLifecycle {
 

@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param keyFile file with the private keys that reveal secrets, as revtree keygen writes it
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
- * @param keepDeadlines whether the application also takes back the unconfirmed commits of other processes and of its own earlier runs
+ * @param keepDeadlines whether the application also rolls back the unconfirmed commits of other processes and of its own earlier runs
  * @param serializable whether each transaction acts as if it had run alone at the moment of its commit; by default not, with a warning at the first outdated read
  */
 @ConfigurationProperties("revtree")
@@ -53,7 +53,7 @@ public record RevtreeProperties(
      * @param keyFile file with the private keys that reveal secrets
      * @param publicKey public key that seals the secrets if the application creates the tree
      * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
-     * @param keepDeadlines whether the application also takes back the unconfirmed commits of other processes
+     * @param keepDeadlines whether the application also rolls back the unconfirmed commits of other processes
      */
     public RevtreeProperties(
             @Nullable String url,

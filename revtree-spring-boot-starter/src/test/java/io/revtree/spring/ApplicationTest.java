@@ -307,7 +307,7 @@ class ApplicationTest {
 
         HttpResponse<String> refusal = send("POST", "/trials/" + late + "/confirm", "");
         assertThat(refusal.statusCode()).isEqualTo(409);
-        assertThat(refusal.body()).contains("\"kind\":\"CONFLICT\"", "taken back");
+        assertThat(refusal.body()).contains("\"kind\":\"CONFLICT\"", "rolled back");
         assertThat(send("POST", "/trials/" + takenBack.result() + "/confirm", "")
                         .statusCode())
                 .isEqualTo(404);

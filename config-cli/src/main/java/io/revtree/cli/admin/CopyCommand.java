@@ -107,11 +107,12 @@ public final class CopyCommand extends Subcommand {
         List<String> names = StoredRefs.reconcilers(copy);
         if (!names.isEmpty()) {
             terminal.errorLine(
-                    "revtree: in the copy, these reconcilers are paused with all targets due: "
-                            + String.join(", ", names) + "; revtree resume NAME there lets one call its devices"
+                    "revtree: in the copy, these reconcilers are paused: "
+                            + String.join(", ", names)
+                            + "; revtree resume NAME in the copy makes one call all its devices again"
                             + (isBackup
                                     ? ""
-                                    : ". Run revtree pause NAME on the old tree first, or a program with its URL drives them too"));
+                                    : ". Run revtree pause NAME on the old tree first, or both trees will drive the same devices"));
         }
     }
 }

@@ -118,7 +118,7 @@ public final class PruneCommand extends StoreCommand {
                 out.line("the newest of them is " + named(pruned.newest()) + ", the oldest " + named(pruned.oldest()));
             }
             if (!dryRun && pruned.dropped() > 0) {
-                out.line("readable by their ids until " + pruned.until() + "; gc frees the room after that");
+                out.line("readable by their ids until " + pruned.until() + "; gc frees the space after that");
             }
             out.flush();
             noteWaiting(tree);

@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         name = "serve",
         description = {
             "Serve the tree over HTTP and gRPC, until Ctrl-C.",
-            "On this machine alone, the command prints a URL that logs one browser in. Programs, and callers from other"
+            "If it listens only on this machine, the command prints a URL that logs one browser in. Programs, and callers from other"
                     + " machines, need a token that revtree token has made.",
             "The server can have two private keys: --key is for TLS, and --key-file is for the tree's secrets."
         },
@@ -94,14 +94,14 @@ public final class ServeCommand extends StoreCommand {
                 names = "--client-ca",
                 paramLabel = "FILE",
                 description =
-                        "PEM file with the authorities whose client certificates are a login. The common name of a"
+                        "PEM file with the certificate authorities whose client certificates are accepted as logins. The common name of a"
                                 + " certificate is the caller, with the role of the token of that name.")
         private @Nullable Path clientAuthorities;
     }
 
     @Option(
             names = "--behind-proxy",
-            description = "Listen for other machines without TLS, because a proxy before the server has it.")
+            description = "Accept other machines without TLS, because a proxy in front of the server provides it.")
     private boolean behindProxy;
 
     @Option(
@@ -120,7 +120,8 @@ public final class ServeCommand extends StoreCommand {
     @Option(
             names = "--notify",
             paramLabel = "FILE",
-            description = "YAML file with the webhooks that hear of commits, proposals, rollbacks, halts and brakes.")
+            description =
+                    "YAML file with the webhooks that are notified of commits, proposals, rollbacks, halts and brakes.")
     private @Nullable Path receivers;
 
     @Option(
@@ -135,7 +136,7 @@ public final class ServeCommand extends StoreCommand {
 
     @Option(
             names = "--no-login",
-            description = "Let everybody in who reaches the server. Only for this machine, unless --unsafe is given.")
+            description = "Require no login. This is allowed only on a local address, unless --unsafe is given.")
     private boolean noLogin;
 
     @Option(names = "--unsafe", description = "Allow --no-login for other machines too.")
@@ -144,7 +145,7 @@ public final class ServeCommand extends StoreCommand {
     @Option(
             names = "--host",
             paramLabel = "NAME",
-            description = "A name under which clients reach the server. Addresses need not be named. Repeatable.")
+            description = "A host name under which clients reach the server. IP addresses always work. Repeatable.")
     private List<String> hosts = List.of();
 
     @Option(

@@ -83,7 +83,7 @@ public final class VerifyCommand extends StoreCommand {
             }
         }
         found.harmless()
-                .forEach(fault -> out.line(fault + "; this is harmless, since reads do without it, and " + remedy()));
+                .forEach(fault -> out.line(fault + "; this is harmless, since reads work without it, and " + remedy()));
         boolean areRecordsRepaired = repairs && good == null;
         found.recordRepairs()
                 .forEach(repair -> out.line((areRecordsRepaired ? "repaired " : "with --repair, ") + repair));

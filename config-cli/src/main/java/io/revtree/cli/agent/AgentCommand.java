@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "revtree agent RECONCILER PATH [OPTIONS] [-- COMMAND [ARGUMENT...]]",
         description = {
             "Fetch the configuration of this machine from a server, and apply it.",
-            "The reconciler is one of revtree reconcile --agents, and the token needs the right drive. The command has"
+            "The reconciler must have been created with revtree reconcile --agents, and the token needs the right drive. The command has"
                     + " the same input and exit codes as for reconcile. The agent makes one call at a time, and runs"
                     + " until Ctrl-C, also while the server is down."
         },
@@ -79,17 +79,17 @@ public final class AgentCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description =
-                    "Write the target to this file before the command, and if that fails, put the old file back and run it again."
-                            + " It is YAML for .yaml and .yml, and otherwise JSON.")
+            description = "Write the target to this file before running the command."
+                    + " If the command fails, restore the old file and run the command again."
+                    + " It is YAML for .yaml and .yml, and otherwise JSON.")
     private @Nullable Path outFile;
 
     @Option(
             names = "--mode",
             paramLabel = "MODE",
             converter = FileMode.Octal.class,
-            description =
-                    "The mode of that file, such as 640 for a reader in its group; by default the last given one, or 600. Owner and group stay.")
+            description = "The mode of that file, such as 640 for a reader in its group;"
+                    + " by default the mode that was last given, or 600. Owner and group do not change.")
     private @Nullable FileMode mode;
 
     @Option(

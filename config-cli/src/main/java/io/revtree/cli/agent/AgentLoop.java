@@ -127,7 +127,8 @@ final class AgentLoop {
         if (answer.body().has(FileHints.RESPELLED) && !hasToldOfSpelling) {
             hasToldOfSpelling = true;
             log.accept(
-                    "warning: the file gets another spelling of names or numbers than the imported files, or an added key, so its program may misread it;"
+                    "warning: the file spells names or numbers differently from the imported files, or has an added key, so its"
+                            + " program may misread it;"
                             + " add --native to revtree reconcile");
         }
         make(answer.body());
@@ -159,10 +160,11 @@ final class AgentLoop {
         WantedFile file = driver.file();
         try {
             if (file != null && !file.hasTextOf(call)) {
-                log.accept(name(call) + ": the file is not that of the last call; a copy is in " + file.keepEdited());
+                log.accept(
+                        name(call) + ": the file has changed since the last call; a copy is in " + file.keepEdited());
             }
         } catch (IOException | CommandFault e) {
-            log.accept(name(call) + ": the file is not that of the last call, and cannot be copied");
+            log.accept(name(call) + ": the file has changed since the last call, and cannot be copied");
         }
     }
 
@@ -184,7 +186,7 @@ final class AgentLoop {
 
     private void reload(JsonObject call) throws InterruptedException {
         int code = driver.reload(call).code();
-        log.accept(name(call) + ": the old file is back, and the program "
+        log.accept(name(call) + ": the old file is restored, and the program "
                 + (code == 0 ? "has run with it" : "fails with it too, with exit code " + code));
     }
 
@@ -250,10 +252,10 @@ final class AgentLoop {
                 break;
             }
             if (attempt == 1) {
-                log.accept(name(call) + ": the way back failed with exit code " + exit.code() + ", and is repeated");
+                log.accept(name(call) + ": falling back failed with exit code " + exit.code() + "; trying again");
             }
             if (attempt >= UNREPORTED_ATTEMPTS && isFinal(send(report, REPORT_LIMIT), report)) {
-                log.accept(name(call) + ": the way back still fails, and is given up, since the server answers");
+                log.accept(name(call) + ": falling back still fails; giving up, since the server answers again");
                 files.end();
                 return;
             }

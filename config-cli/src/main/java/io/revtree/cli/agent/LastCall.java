@@ -98,7 +98,7 @@ final class LastCall implements AutoCloseable {
         lastProgram = lines.length > 2 ? lines[2] : program;
         if (lines.length > 3 && !lines[3].equals(target)) {
             log.accept("the file was last written for ANOTHER TARGET, " + lines[3]
-                    + "; if that is a slip, stop this agent before its first call");
+                    + "; if that is a mistake, stop this agent before its first call");
             name = AgentStatement.NONE;
             isForeign = true;
         }
@@ -109,8 +109,7 @@ final class LastCall implements AutoCloseable {
             if (all.map(Path::toFile)
                     .anyMatch(other -> other.getName().startsWith(PREFIX)
                             && other.lastModified() > own.toFile().lastModified())) {
-                log.accept(
-                        "this start DROPS, adds or changes the --out of the last call; an earlier file is not written any more");
+                log.accept("--out has CHANGED since the last call; any earlier file is no longer written");
             }
         }
     }

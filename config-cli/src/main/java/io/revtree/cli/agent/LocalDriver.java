@@ -81,7 +81,7 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
         }
     }
 
-    /** Runs the program for the file that was put back. Without an applied state, {@code wanted} stays, since null means a removal. */
+    /** Runs the program for the restored file. Without an applied state, {@code wanted} stays, since null means a removal. */
     ProgramExit reload(JsonObject failed) throws InterruptedException {
         JsonObject back = new JsonObject();
         failed.asMap().forEach(back::add);

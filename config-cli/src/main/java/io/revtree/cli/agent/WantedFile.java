@@ -116,7 +116,7 @@ final class WantedFile implements AutoCloseable {
             access = access.withOwnersOf(file);
             if (!before.owner().isEmpty() && !before.equals(access)) {
                 log.accept(named + " belongs to " + access.owners() + " instead of " + before.owners()
-                        + ", and calls keep that; if its reader is locked out, run chown");
+                        + ", and the agent keeps that owner; if its program cannot read it, run chown");
             }
             if (access.equals(ownAccess())) {
                 DurableFiles.delete(note());
@@ -206,7 +206,7 @@ final class WantedFile implements AutoCloseable {
         return copy;
     }
 
-    /** Keeps the old file, and with it the call, which the program needs if a later process puts that file back. */
+    /** Keeps the old file, and with it the call, which the program needs if a later process restores that file. */
     void backUp(JsonObject call) throws IOException {
         restore();
         if (Files.exists(file)) {

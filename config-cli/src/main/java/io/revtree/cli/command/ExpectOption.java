@@ -15,7 +15,7 @@ public final class ExpectOption {
             paramLabel = "CHANGE",
             converter = Converter.class,
             description =
-                    "Commit only the change with this id, which --dry-run tells; otherwise print the change as it would be.")
+                    "Commit only if the change has this id, which --dry-run prints; otherwise print the actual change, and commit nothing.")
     private @Nullable ChangeId id;
 
     /** Returns the id; null if any change may land. */

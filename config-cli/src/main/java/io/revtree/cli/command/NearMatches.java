@@ -43,26 +43,36 @@ public final class NearMatches {
     }
 
     /**
-     * Returns the error of a command with a near match in its message, or the same error if there is no match.
+     * Returns the error of a command with suggestions in its message, or the same error if there are none.
      *
      * @param fault the error about a missing node or revision
      * @param command the command with its parsed arguments
      * @param reader opens the tree for the search, because the command has closed it
      * @param revision the state in which the command has looked for nodes; null for the head
+     * @param suggestsAdd whether the user may have meant to create a missing node
      */
     static RuntimeException addedTo(
-            ConfigException fault, CommandSpec command, Supplier<TreeConnection> reader, @Nullable String revision) {
+            ConfigException fault,
+            CommandSpec command,
+            Supplier<TreeConnection> reader,
+            @Nullable String revision,
+            boolean suggestsAdd) {
         String path = fault.path();
         List<String> typed = revisionNames(command);
         if (path == null && typed.isEmpty()) {
             return fault;
         }
         try (TreeConnection tree = reader.get()) {
-            String near = path == null ? nearRevision(tree, typed) : nearNode(tree.at(revision), path);
-            return near == null ? fault : new CommandFault(fault.getMessage() + "; did you mean " + near + "?", fault);
+            String hint =
+                    path == null ? question(nearRevision(tree, typed)) : nodeHint(tree.at(revision), path, suggestsAdd);
+            return hint.isEmpty() ? fault : new CommandFault(fault.getMessage() + hint, fault);
         } catch (RuntimeException e) {
             return fault; // The error of the command matters more than that of the search.
         }
+    }
+
+    private static String question(@Nullable String near) {
+        return near == null ? "" : "; did you mean " + near + "?";
     }
 
     /** Returns the names in the revisions that the user has typed: both sides of {@code A...B}, without {@code ~N}. */
@@ -92,17 +102,19 @@ public final class NearMatches {
         return null;
     }
 
-    /** Returns a sibling of the first child on a path that is missing; null if none has a similar key. */
-    private static @Nullable String nearNode(TreeState state, String path) {
+    /** Returns the suggestions for the first child on a path that is missing; the empty text if there are none. */
+    private static String nodeHint(TreeState state, String path, boolean suggestsAdd) {
         ConfigPath above = ConfigPath.ROOT;
         for (String segment : state.place(path).path().segments()) {
             ConfigPath next = above.with(segment);
             if (TypedPath.of(state.schema().root(), above).isContainer() && !state.exists(next.toString())) {
-                return COMPARED_KEY.matcher(segment).matches() ? nearChild(state, above, segment) : null;
+                String near = COMPARED_KEY.matcher(segment).matches() ? nearChild(state, above, segment) : null;
+                String creation = (near == null ? "; to" : " To") + " create it, use revtree add " + above;
+                return question(near) + (suggestsAdd ? creation : "");
             }
             above = next;
         }
-        return null;
+        return "";
     }
 
     private static @Nullable String nearChild(TreeState state, ConfigPath container, String key) {

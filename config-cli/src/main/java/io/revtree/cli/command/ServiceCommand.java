@@ -108,7 +108,7 @@ public abstract class ServiceCommand extends TreeCommand {
         return address().open(namedBranch(), author, this::note);
     }
 
-    /** Returns a tree that was just opened. A server is not asked for overdue commits, since it takes them back itself. */
+    /** Returns a tree that was just opened. A server is not asked for overdue commits, since it rolls them back itself. */
     private TreeConnection opened(TreeConnection tree) {
         if (address() instanceof StoreAddress) {
             noteOverdue(tree.service()::confirmations);

@@ -36,7 +36,7 @@ public sealed interface TreeAddress permits StoreAddress, ServerAddress {
                             + " for a server, use --server URL or REVTREE_SERVER");
         }
         if (tokenFile != null) {
-            throw new UsageFault("--token-file is the login at --server; a store has its login in its URL");
+            throw new UsageFault("--token-file works only with --server; a store takes its login in its URL");
         }
         return new StoreAddress(StoreUrls.notFolder(storeUrl));
     }

@@ -49,8 +49,14 @@ public abstract class TreeCommand extends Subcommand {
             String message = String.valueOf(e.getMessage());
             throw usage(address instanceof StoreAddress given ? given.asGiven(message) : message);
         } catch (NodeNotFoundException | RevisionNotFoundException e) {
-            throw NearMatches.addedTo(e, spec(), () -> address().open(branch, null, warning -> {}), revisionRead());
+            throw NearMatches.addedTo(
+                    e, spec(), () -> address().open(branch, null, warning -> {}), revisionRead(), suggestsAdd());
         }
+    }
+
+    /** Returns whether the error for a missing node names the command that creates one. */
+    protected boolean suggestsAdd() {
+        return false;
     }
 
     /** Returns the revision in which the command looks for nodes; null for the head of its branch. */
@@ -85,7 +91,7 @@ public abstract class TreeCommand extends Subcommand {
                         + "; give --store URL, or with a token of the role admin --store https://HOST?token='${env:REVTREE_TOKEN}'");
     }
 
-    /** Returns whether the command takes overdue commits back, so that it need not ask the user to. */
+    /** Returns whether the command rolls overdue commits back, so that it need not ask the user to. */
     protected boolean keepsDeadlines() {
         return false;
     }
@@ -101,13 +107,13 @@ public abstract class TreeCommand extends Subcommand {
                     .filter(DeadlineStatus::isOverdue)
                     .toList();
             if (!overdue.isEmpty()) {
-                note(
-                        DeadlineLines.ids(overdue)
-                                + (overdue.size() == 1
-                                        ? " was not confirmed in time, and is"
-                                        : " were not confirmed in time, and are")
-                                + " overdue; " + nextCommand("unconfirmed")
-                                + " takes overdue commits back. If the store was restored from a snapshot, drop its deadlines with revtree copy instead");
+                note(DeadlineLines.ids(overdue)
+                        + (overdue.size() == 1
+                                ? " was not confirmed in time, and is"
+                                : " were not confirmed in time, and are")
+                        + " overdue; " + nextCommand("unconfirmed")
+                        + " rolls back overdue commits. If the store was restored from a snapshot, drop its deadlines"
+                        + " with revtree copy instead");
             }
         } catch (RuntimeException e) {
             // The command was asked for something else, which may work without these records.

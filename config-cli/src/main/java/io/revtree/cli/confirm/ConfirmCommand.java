@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
         name = "confirm",
         description = {
             "Confirm a commit that was made with --confirm-within, so that it stays.",
-            "The exit code is 1 if it was taken back before. Confirming a merge adds the merge commit, whose id is"
-                    + " printed. Afterwards, other commits that are overdue are taken back."
+            "The exit code is 1 if it was rolled back before. Confirming a merge adds the merge commit, whose id is"
+                    + " printed. Afterwards, other commits that are overdue are rolled back."
         },
         footer = {"", "Examples:", "  revtree confirm", "  revtree confirm 3f9a0c --extend 10m"})
 public final class ConfirmCommand extends DecidingCommand {

@@ -97,8 +97,8 @@ public final class ConfirmedCommit {
     }
 
     private String unkept() {
-        return "a commit may be waiting whose deadline this command does not keep; " + nextCommand.apply("unconfirmed")
-                + " lists it";
+        return "a commit may be waiting for a confirmation, and this command will not roll it back; "
+                + nextCommand.apply("unconfirmed") + " lists it";
     }
 
     private void leaveTo(String keeper, @Nullable DeadlineStatus waiting) {
@@ -128,7 +128,7 @@ public final class ConfirmedCommit {
     }
 
     private void announceWait(DeadlineStatus waiting, StoreAddress store) {
-        notes.tell(DeadlineLines.sentence(waiting) + "; this command waits for that, also if its terminal hangs up");
+        notes.tell(DeadlineLines.sentence(waiting) + "; this command waits for that, even if its terminal hangs up");
         if (store.hasOneWriter()) {
             notes.tell("the RocksDB store is locked meanwhile, so only an answer here can confirm the commit");
         } else {

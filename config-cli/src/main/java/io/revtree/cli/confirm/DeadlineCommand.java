@@ -39,7 +39,7 @@ abstract class DeadlineCommand extends ServiceCommand {
         return new Notes(terminal(), tree.service());
     }
 
-    /** Takes back the overdue commits of a store, and tells which. A failure is a note, so that the exit code is that of the request. */
+    /** Rolls back the overdue commits of a store, and tells which. A failure is a note, so that the exit code is that of the request. */
     final void settle(TreeConnection tree) {
         if (!(address() instanceof StoreAddress)) {
             return; // A server does that all the time.
@@ -48,7 +48,7 @@ abstract class DeadlineCommand extends ServiceCommand {
         try {
             tree.service().confirmations().settle().forEach(notes::tell);
         } catch (ConfigException | StoreException e) {
-            notes.tell("overdue commits cannot be taken back now: " + Notes.reason(e));
+            notes.tell("overdue commits cannot be rolled back now: " + Notes.reason(e));
         }
     }
 }

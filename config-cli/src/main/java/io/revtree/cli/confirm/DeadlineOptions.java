@@ -19,14 +19,14 @@ public final class DeadlineOptions {
             names = "--confirm-within",
             paramLabel = "TIME",
             converter = TimeToConfirm.class,
-            description = "Take the commit back unless it is confirmed within this time, such as 10m. With --store, the"
-                    + " command waits and asks; with --server, it ends, and revtree confirm follows.")
+            description = "Roll the commit back unless it is confirmed within this time, such as 10m. With --store, the"
+                    + " command waits and asks; with --server, it exits, and you run revtree confirm later.")
     private @Nullable Duration within;
 
     @Option(
             names = "--confirm-when-applied",
             paramLabel = "RECONCILER",
-            description = "Confirm the commit once this reconciler has applied it, and take it back at once if a target"
+            description = "Confirm the commit once this reconciler has applied it, and roll it back at once if a target"
                     + " fails permanently. Needs --confirm-within.")
     private @Nullable String reconciler;
 

@@ -115,7 +115,7 @@ final class ForegroundWait {
     private void ask() {
         if (keyboard != null && status.state() == DeadlineStatus.State.WAITING) {
             keyboard.show(DeadlineLines.left(status) + " left. Type " + id.substring(0, DIGITS_TO_CONFIRM)
-                    + " to confirm, \"rollback\" to take the commit back, or \"extend 10m\":");
+                    + " to confirm, \"rollback\" to roll the commit back, or \"extend 10m\":");
         }
     }
 

@@ -5,15 +5,15 @@ import io.revtree.status.DeadlineStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** The {@code rollback} command, which takes a waiting commit back before its deadline. */
+/** The {@code rollback} command, which rolls a waiting commit back before its deadline. */
 @Command(
         name = "rollback",
         description = {
             "Roll back a commit that waits for its confirmation.",
             "The command prints the id of the new commit.",
-            "Values that others have changed since stay, and are listed on stderr. The exit code is 1 if the commit was"
+            "Values that others have changed since then are kept, and are listed on stderr. The exit code is 1 if the commit was"
                     + " confirmed before; use revert for such a commit. Afterwards, other commits that are overdue are"
-                    + " taken back."
+                    + " rolled back."
         },
         footer = {"", "Examples:", "  revtree rollback", "  revtree rollback 3f9a0c"})
 public final class RollbackCommand extends DecidingCommand {

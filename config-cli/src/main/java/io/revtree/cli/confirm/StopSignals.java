@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Guard against the signals that would end or suspend a process while it keeps a deadline. Those of its terminal are ignored. Ctrl-C and
- * SIGTERM become a request to take the commit back. A second one ends the process, since the store may not answer.
+ * SIGTERM become a request to roll the commit back. A second one ends the process, since the store may not answer.
  */
 final class StopSignals implements AutoCloseable {
 
@@ -25,7 +25,7 @@ final class StopSignals implements AutoCloseable {
     /**
      * Begins to guard the process, if the command has it to itself.
      *
-     * @param lastWords the note of a process that ends without having taken its commit back
+     * @param lastWords the note of a process that ends without having rolled its commit back
      */
     StopSignals(Terminal terminal, String lastWords) {
         if (terminal.isOfProcess()) {
@@ -40,7 +40,7 @@ final class StopSignals implements AutoCloseable {
             terminal.errorLineIfOpen("revtree: " + lastWords);
             System.exit(exitCode);
         }
-        terminal.errorLineIfOpen("revtree: taking the commit back; a second Ctrl-C ends the command without that");
+        terminal.errorLineIfOpen("revtree: rolling the commit back; a second Ctrl-C exits without waiting for that");
     }
 
     /** Returns whether the commit is to be rolled back now. An interrupt of the calling thread asks for that too, and is cleared. */

@@ -133,7 +133,7 @@ public record IssuerClient(
             return receive(exchange(endpoint, form));
         } catch (IOException e) {
             String remedy = e instanceof SSLException
-                    ? "name its authority with revtree login --issuer-ca FILE"
+                    ? "name its certificate authority with revtree login --issuer-ca FILE"
                     : "try again later, or check HTTPS_PROXY if this network has a proxy";
             throw new StoreUnavailableException(unreachable(e) + "; " + remedy, e);
         }

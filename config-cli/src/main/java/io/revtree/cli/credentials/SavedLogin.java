@@ -77,7 +77,7 @@ public final class SavedLogin implements Credentials {
     @Override
     public String refusal(@Nullable String refused, String reason) {
         if (refused != null) {
-            return "no longer takes your login" + (reason.isEmpty() ? "" : " (" + reason + ")") + "; run "
+            return "no longer accepts your login" + (reason.isEmpty() ? "" : " (" + reason + ")") + "; run "
                     + loginCommand;
         }
         return hasIssuers()

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Demonstrate Revtree on an example network of a thousand devices.",
             "The demonstration imports the network into a RocksDB store in a folder. A rule refuses a mistake, blame shows"
-                    + " who changed a value, a change arrives at simulated devices, and a harmful change of an inherited value is taken back."
+                    + " who changed a value, a change arrives at simulated devices, and a harmful change of an inherited value is rolled back."
                     + " For the last two steps, a server listens on a free port of the loopback interface.",
             "Each of these commands is printed before it runs. Further checks then run quietly: a new process reads the"
                     + " data from the disk, a state is restored, references are enforced, and a secret is sealed and revealed."

@@ -83,7 +83,7 @@ final class DemoStory {
 
     private static void rollBackChange(DemoShell client, DemoServer server) {
         String before = DemoChecks.contentHash(client, "main");
-        client.say("4. One value that 980 devices inherit does harm. It stops at its canary, and takes itself back.");
+        client.say("4. One value that 980 devices inherit does harm. It stops at its canary, and is rolled back.");
 
         client.show("set", ADAPTER, HARMFUL, "--dry-run");
         String commit = client.show(

@@ -87,7 +87,7 @@ final class ConflictMarks {
             String line = lines.get(i);
             if (line.startsWith(OURS) || line.equals(BETWEEN) || line.startsWith(THEIRS)) {
                 throw new CommandFault("line " + (i + 1)
-                        + " is the mark of a conflict; keep one of the two versions, and delete the three marks");
+                        + " is a conflict marker; keep one of the two versions, and delete the three markers");
             }
         }
     }

@@ -54,7 +54,8 @@ public final class EditCommand extends CommitCommand {
     @Option(
             names = "--unlock",
             paramLabel = "KEY",
-            description = "The key that edit has printed for a FILE that may have a secret, and so is encrypted.")
+            description =
+                    "The key that edit printed when it encrypted FILE, which it does if the text may contain a secret.")
     private @Nullable String key;
 
     @Option(

@@ -119,7 +119,7 @@ final class EditedCommit {
                         place,
                         tree.branch(),
                         head(),
-                        "others changed the same values meanwhile. Keep one of the two versions at each mark."),
+                        "others changed the same values meanwhile. Keep one of the two versions at each conflict marker."),
                 ConflictMarks.mark(places, users -> version(conflicts, users), tree.branch()));
         return true;
     }

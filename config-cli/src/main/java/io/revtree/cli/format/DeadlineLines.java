@@ -13,6 +13,9 @@ public final class DeadlineLines {
 
     private static final int IDS_MAX = 5;
 
+    /** The start of the stored reason of a rollback that somebody has asked for. The name follows. */
+    private static final String BY_A_PERSON = "rolled back by ";
+
     private DeadlineLines() {}
 
     /** Returns a line with the short id, state, branch, author and subject, separated by tabs. */
@@ -48,17 +51,19 @@ public final class DeadlineLines {
         return "commit " + CommitLines.shortId(status.commit())
                 + switch (status.state()) {
                     case WAITING ->
-                        " is taken back in " + left(status) + " unless it is confirmed"
+                        " will be rolled back in " + left(status) + " unless it is confirmed"
                                 + (status.reconciler() == null
                                         ? ""
                                         : ", or applied by " + Text.plain(status.reconciler()));
                     case CONFIRMING -> " stays (" + reason + "), but its merge commit is not made yet";
-                    case TAKING_BACK -> " is not taken back yet (" + reason + ")";
+                    case TAKING_BACK -> " is not rolled back yet (" + reason + ")";
                     case CONFIRMED -> " stays: " + reason;
-                    case TAKEN_BACK ->
-                        " was taken back"
-                                + (status.result() == null ? "" : " by commit " + CommitLines.shortId(status.result()))
-                                + ": " + reason;
+                    case TAKEN_BACK -> {
+                        String in = status.result() == null ? "" : " in commit " + CommitLines.shortId(status.result());
+                        yield reason.startsWith(BY_A_PERSON)
+                                ? " was " + reason + in
+                                : " was rolled back" + in + ": " + reason;
+                    }
                 }
                 + (status.problem() == null ? "" : "; the last attempt failed: " + Text.plain(status.problem()));
     }

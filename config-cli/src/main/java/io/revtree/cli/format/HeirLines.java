@@ -21,17 +21,18 @@ public final class HeirLines {
         int unlisted = heirs.count();
         for (HeirChanges.HeirGroup group : heirs.groups()) {
             int unnamed = group.count() - group.paths().size();
-            lines.accept(Text.plain("= effective change of " + Text.count(group.count(), "heir", "heirs") + ": "
-                    + String.join(", ", group.paths()) + (unnamed == 0 ? "" : " and " + unnamed + " more")));
+            lines.accept(Text.plain(
+                    "= effective change of " + Text.count(group.count(), "inheriting node", "inheriting nodes") + ": "
+                            + String.join(", ", group.paths()) + (unnamed == 0 ? "" : " and " + unnamed + " more")));
             changes.print(group.change());
             unlisted -= group.count();
         }
         if (unlisted > 0) {
             lines.accept(
-                    "= " + Text.count(unlisted, "further heir changes", "further heirs change") + " in other ways");
+                    "= " + Text.count(unlisted, "further node changes", "further nodes change") + " in other ways");
         }
         if (heirs.isPartial()) {
-            lines.accept("= heirs that you may not read with all their layers may change too");
+            lines.accept("= nodes that you cannot fully read may change too");
         }
     }
 }

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print a .proto schema that fits existing YAML, JSON and CSV files.",
             "Each directory or table becomes a container of the root config.Root, and the name of a file is its key.",
-            "Likely secrets are marked. They, other findings and the next commands are named on stderr.",
-            "Only names are printed, but the first full row of a table counts as names: give each table headings."
+            "Likely secrets are marked. The command lists them on stderr, with other findings and the next commands to run.",
+            "The output has names but no values. The first full row of a table is taken for its names, so give each table headings."
         },
         footer = {
             "",
@@ -51,7 +51,7 @@ public final class InferCommand extends ServiceCommand {
             description = "A directory, which is read with its subdirectories, or a single file.")
     private List<Path> sources = new ArrayList<>();
 
-    @Option(names = "--extend", description = "Print the schema of the tree, with all that the files need.")
+    @Option(names = "--extend", description = "Print the schema of the tree, extended by what the files need.")
     private boolean isExtension;
 
     @Option(

@@ -14,21 +14,22 @@ enum InferenceNote {
     MARKUP("files whose first line, such as #cloud-config, or whose tag !!binary is not kept"),
     ADDED_KEY("keys that are added from the names of the files, and that the native form leaves out"),
     KEY(
-            "guessed keys or given ones, by which rows are sorted and replaced; choose others with --key, or none to keep the order"),
+            "keys, guessed or given, by which rows are sorted and replaced; choose others with --key, or none to keep the order"),
     NO_KEY(
-            "containers without a key, since no few columns are unique and filled in each row; import --append adds later rows"),
+            "containers without a key, since no small set of columns is unique and filled in every row; import --append adds later rows"),
     MERGE_KEY("guessed merge keys; choose others with --key"),
     MAP("maps, whose entries lose their order; name others with --map-at"),
     LAYERS("guessed containers of layers; choose others with --refers-to"),
     ABSENT_LAYER("layers that the input names but does not have, which the next commands add without values"),
     NOT_INHERITED(
-            "values of layers that are not inherited, since the field is a key, is unique, names layers or is missing in the heir; rename them, or match the fields with infer --extend --inherits"),
-    NEW_FIELD("new fields, which an export has behind the stored ones"),
-    OTHER_FORM("names that the native form does not have as the files do"),
+            "values of layers that are not inherited, since the field is a key, is unique, names layers or is missing in the"
+                    + " inheriting type; rename them, or match the fields with infer --extend --inherits"),
+    NEW_FIELD("new fields, which an export writes after the stored ones"),
+    OTHER_FORM("names that the native form spells differently from the files"),
     NOT_PLAIN(
             "files of the schema without option (revtree.plain_spelling), whose new fields may come out in another spelling, and refuse yes, no and numbers within secrets"),
     MIXED(
-            "mixed types, nulls, empty and nested collections, which stay free JSON, whose names are texts, and lose their order"),
+            "mixed types, nulls, and empty or nested collections, which stay free JSON; its names are texts, and lose their order"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),
     AS_BOOL(
@@ -39,12 +40,14 @@ enum InferenceNote {
     RESPELLED(
             "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
     SECRET(
-            "likely secrets, marked with (revtree.secret); an import stores any others in the clear, so check, and correct with --secret and --no-secret"),
-    SPARED(
-            "names of secrets with only references or public keys, which stay plain; give --secret if real ones may follow"),
+            "likely secrets, marked with (revtree.secret); an import stores all other values in plain text, so check this list,"
+                    + " and correct it with --secret and --no-secret"),
+    SPARED("fields that are named like secrets but hold only references or public keys, and so stay plain;"
+            + " give --secret if real ones may follow"),
     NEEDS_QUOTES("free JSON that import refuses until its ambiguous values and very long numbers have quotes"),
-    NARROW_KEY("keys that cannot widen for the new values; correct these, or import all rows into a new container"),
-    RENAMED_KEY("keys that a migration must rename, since a file uses their name otherwise"),
+    NARROW_KEY(
+            "keys whose type cannot change to fit the new values; correct these, or import all rows into a new container"),
+    RENAMED_KEY("keys that a migration must rename, since a file uses their name for something else"),
     MIGRATION("stored fields that need a migration"),
     STORED_SPELLING(
             "stored values whose spelling the migration changes: 1.0 becomes 1, and 010, dates and numeric names get quotes"),

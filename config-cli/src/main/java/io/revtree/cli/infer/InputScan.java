@@ -199,7 +199,7 @@ final class InputScan {
                 .add(members, text);
         if (declared != null && !wasMap && shape.entries() != null) {
             throw new InputException(
-                    "the names at its top cannot be fields of "
+                    "its top-level names cannot be fields of "
                             + declared.type().getFullName() + ": there are more than " + DataShape.NAMES_MAX
                             + ", or one is empty or begins with [; import such files into a new container, where each can be a map");
         }
@@ -273,7 +273,9 @@ final class InputScan {
                 .without(file.skipped());
         table.advice().forEach(each -> notes.accept(InferenceNote.TABLE, each.text()));
         if (table.isTrimmed()) {
-            notes.accept(InferenceNote.TABLE, file.name() + ": cells lose their outer blanks, unless they have quotes");
+            notes.accept(
+                    InferenceNote.TABLE,
+                    file.name() + ": cells lose their leading and trailing spaces, unless they are quoted");
         }
         if (table.rows().stream()
                 .anyMatch(row -> row.cells().size() < table.header().cells().size())) {

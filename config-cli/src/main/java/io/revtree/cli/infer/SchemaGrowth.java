@@ -345,7 +345,7 @@ final class SchemaGrowth {
         });
         if (!undecided.isEmpty()) {
             throw new CommandFault(
-                    "the input has likely secrets in fields that are stored in the clear. To seal all values of these fields, add --secret "
+                    "the input has likely secrets in fields that are stored in plain text. To seal all values of these fields, add --secret "
                             + String.join(" --secret ", undecided)
                             + "; to leave one as it is, name it with --no-secret instead");
         }

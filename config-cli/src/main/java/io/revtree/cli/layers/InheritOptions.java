@@ -43,8 +43,8 @@ public final class InheritOptions {
     @Option(
             names = REFERS_TO,
             paramLabel = "TYPE.FIELD=PATH",
-            description =
-                    "The container of the layers that a field names, as in Host.role=/roles; by default its values and its name tell.")
+            description = "The container of the layers that a field names, as in Host.role=/roles;"
+                    + " by default it is guessed from the field's values and name.")
     private List<String> references = List.of();
 
     /** Returns whether any of the options is given. */

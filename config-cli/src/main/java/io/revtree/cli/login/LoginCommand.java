@@ -36,7 +36,7 @@ public final class LoginCommand extends ServerLoginCommand {
     @Option(
             names = "--issuer-ca",
             paramLabel = "FILE",
-            description = "The authority of the issuer's certificate, if Java does not trust it.")
+            description = "The certificate authority of the issuer, if Java does not trust it.")
     private @Nullable Path issuerCa;
 
     /** Creates the command, whose options picocli sets. */

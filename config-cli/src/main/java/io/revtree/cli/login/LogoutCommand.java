@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** The command {@code revtree logout}. */
-@Command(description = {"Delete your login at a server.", "The issuer is asked to renew it no more."})
+@Command(description = {"Delete your login at a server.", "The issuer is asked to revoke it."})
 public final class LogoutCommand extends ServerLoginCommand {
 
     /** Creates the command, whose options picocli sets. */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "approve",
         description = {
             "Approve the change of a proposal.",
-            "The approval is void for any other change. Without --expect, the command needs a terminal, where it shows"
+            "The approval becomes void if the change is altered. Without --expect, the command needs a terminal, where it shows"
                     + " the change and asks."
         },
         footer = {"", "Examples:", "  revtree approve 7", "  revtree approve 7 --expect \"$change\""})

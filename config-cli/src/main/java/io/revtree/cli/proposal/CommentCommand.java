@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "comment",
         description = {
             "Add a comment to an open proposal.",
-            "Only those who may read its whole change write and read comments. revtree proposals PROPOSAL shows them."
+            "Only users who may read its whole change can read and write comments. revtree proposals PROPOSAL shows them."
         },
         footer = {
             "",

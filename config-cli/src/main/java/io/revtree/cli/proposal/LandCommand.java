@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Merge a proposal that has its approvals.",
             "The command prints the id of the commit.",
             "Landing again changes nothing. If the proposal has a deadline, the command waits and asks with --store; with"
-                    + " --server, it ends, and revtree confirm follows."
+                    + " --server, it exits, and you run revtree confirm later."
         },
         footer = {"", "Examples:", "  revtree land 7"})
 public final class LandCommand extends ProposalCommand {
@@ -40,7 +40,7 @@ public final class LandCommand extends ProposalCommand {
             names = "--expect",
             paramLabel = "CHANGE",
             converter = ProposalCommand.ProposedChange.class,
-            description = "Land only the change with this id; otherwise print the change as it would be.")
+            description = "Land only if the change has this id; otherwise print the actual change.")
     private @Nullable ChangeId expect;
 
     @Option(

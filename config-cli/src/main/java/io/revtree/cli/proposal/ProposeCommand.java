@@ -32,14 +32,14 @@ public final class ProposeCommand extends ServiceCommand {
     @Option(
             names = "--into",
             paramLabel = "BRANCH",
-            description = "The branch that shall get the change; by default that of --branch.")
+            description = "The branch to merge into; by default that of --branch.")
     private @Nullable String into;
 
     @Option(
             names = {"-m", "--message"},
             paramLabel = "TITLE",
             required = true,
-            description = "What the change is for.")
+            description = "The purpose of the change.")
     private String title = "";
 
     @Mixin

@@ -368,7 +368,7 @@ final class ProtoSources {
             // For the compiler, a line and a comment end only with a line feed.
             return bytes.replaceAll("\r(?!\n)", "\n");
         } catch (CharacterCodingException e) {
-            throw new CommandFault(file + " begins as UTF-16 and goes on as something else; save it as UTF-8", e);
+            throw new CommandFault(file + " begins as UTF-16 but continues in another encoding; save it as UTF-8", e);
         } catch (IOException e) {
             throw new CommandFault(file + " cannot be read: " + Text.reason(e), e);
         }

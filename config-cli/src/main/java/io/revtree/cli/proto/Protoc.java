@@ -166,7 +166,7 @@ public final class Protoc {
                 .distinct()
                 .toList();
         if (lines.isEmpty()) {
-            return "the protobuf compiler failed without a word";
+            return "the protobuf compiler failed without a message";
         }
         return String.join("; ", lines.subList(0, Math.min(lines.size(), FAULTS_MAX)))
                 + (lines.size() > FAULTS_MAX ? " (and " + (lines.size() - FAULTS_MAX) + " more)" : "");
@@ -220,7 +220,7 @@ public final class Protoc {
                 }
             }
         }
-        throw new CommandFault("this jar carries no protobuf compiler for " + platform
+        throw new CommandFault("this jar has no protobuf compiler for " + platform
                 + ", and there is no protoc on the PATH; install one, set REVTREE_PROTOC to it,"
                 + " or give --schema a FileDescriptorSet (protoc --include_imports --descriptor_set_out=FILE.desc)");
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         description = {
             "Print all violations of the tree's rules.",
             "Each violation is one line. The exit code is 1 if there are any.",
-            "A tree has violations after --keep-violations or --ignore-rules. They block no other commit."
+            "A tree can have violations after --keep-violations or --ignore-rules. They do not block other commits."
         },
         footer = {"", "Examples:", "  revtree check", "  revtree check --at rollout --json"})
 public final class CheckCommand extends ReadCommand {

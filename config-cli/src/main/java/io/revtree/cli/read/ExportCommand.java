@@ -50,7 +50,8 @@ public final class ExportCommand extends RevealingCommand {
             names = "--format",
             paramLabel = "FORMAT",
             converter = FormatConverter.class,
-            description = "json or yaml; by default json, and for new files of --dir that of the others, or yaml.")
+            description =
+                    "json or yaml; by default json. With --dir, new files get the format of the existing ones, or else yaml.")
     private @Nullable Format format;
 
     @Option(
@@ -103,7 +104,8 @@ public final class ExportCommand extends RevealingCommand {
         }
         if (isEffective()) {
             throw usage(
-                    "a folder holds own values, and apply would copy inherited ones into each node; leave out --effective or --dir");
+                    "a folder holds only each node's own values, since apply would copy inherited ones into the node;"
+                            + " leave out --effective or --dir");
         }
         if (path != null) {
             throw usage("a folder has patterns instead of a PATH; give each with --split, in quotes if it has a *");

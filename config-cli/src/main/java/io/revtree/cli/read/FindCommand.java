@@ -65,7 +65,8 @@ public final class FindCommand extends RevealingCommand {
             arity = "0..*",
             paramLabel = "FIELD=VALUE",
             description =
-                    "A field and its value, written as for set. In place of = stands any of != < <= > >=, or ~ before a regular expression (RE2)."
+                    "A field and its value, written as for set. Instead of =, you can use any of != < <= > >=, or ~ before a"
+                            + " regular expression (RE2)."
                             + " [*] stands for any element, and the value null finds nodes without the field.")
     private List<String> arguments = List.of();
 

@@ -26,7 +26,7 @@ public final class RefsCommand extends ReadCommand {
     @Parameters(paramLabel = "PATH", description = "The node or container.")
     private String path = "";
 
-    @Option(names = "--outgoing", description = "Print the references that the own fields of the node make instead.")
+    @Option(names = "--outgoing", description = "Print the references from the node's own fields instead.")
     private boolean isOutgoing;
 
     @Override

@@ -21,8 +21,8 @@ abstract class RevealingCommand extends ReadCommand {
     @Option(
             names = "--reveal",
             description =
-                    "Print secrets in the clear. It needs --key-file with --store, and the role admin or the right reveal with --server."
-                            + " A file that stdout goes to is made private.")
+                    "Print secrets in plain text. It needs --key-file with --store, and the role admin or the right reveal with --server."
+                            + " If stdout is a file, only its owner can then read it.")
     private boolean reveals;
 
     @Option(
@@ -91,8 +91,8 @@ abstract class RevealingCommand extends ReadCommand {
         if (unrevealed.count() > 0) {
             out.flush();
             unrevealed.first().forEach(value -> note(Text.plain(value.toString())));
-            throw new CommandFault(
-                    Text.count(unrevealed.count(), "secret stays", "secrets stay") + " sealed; all else is printed");
+            throw new CommandFault(Text.count(unrevealed.count(), "secret stays", "secrets stay")
+                    + " sealed; everything else is printed");
         }
     }
 

@@ -28,6 +28,6 @@ public final class UnconfirmedNotes {
         return Text.plain("commit " + CommitLines.shortId(commit.id()) + (branches.isEmpty() ? "" : " on " + branches)
                 + " was waiting for a confirmation, and has no deadline in the copy: "
                 + commit.message().lines().findFirst().orElse("")
-                + "; revtree revert " + tag + " undoes it, and revtree tag -d " + tag + " ends this note");
+                + "; revtree revert " + tag + " reverts it, and revtree tag -d " + tag + " ends this note");
     }
 }

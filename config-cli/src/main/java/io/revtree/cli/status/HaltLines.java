@@ -29,13 +29,13 @@ record HaltLines(RolloutHalt halt, Output out, UnaryOperator<String> nextCommand
         error.stream().limit(ERROR_LINES_MAX).forEach(each -> out.line("      | " + each));
         if (error.size() > ERROR_LINES_MAX) {
             out.line("      and " + Text.count(error.size() - ERROR_LINES_MAX, "more line", "more lines")
-                    + "; status --json has all");
+                    + "; status --json shows all");
         }
         halt.suspects().stream().limit(SUSPECTS_MAX).forEach(each -> commit("suspect", each));
         if (halt.suspects().size() > SUSPECTS_MAX) {
             line("suspect", "older commits too");
         }
-        halt.passedBefore().forEach(each -> commit("earlier suspect, which had passed", each));
+        halt.passedBefore().forEach(each -> commit("earlier suspect, which had passed its wave", each));
         if (halt.held() > 0 || !halt.heldPlaces().isEmpty()) {
             String later =
                     halt.heldPlaces().isEmpty() ? "" : "every later change of " + String.join(", ", halt.heldPlaces());

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "pause",
         description = {
             "Stop new calls of a reconciler until it is resumed.",
-            "Open calls go on, and commits still land. The pause outlasts restarts, and status names its author."
+            "Running calls finish, and commits are still accepted. The pause survives restarts, and status shows who paused."
         },
         footer = {"", "Examples:", "  revtree pause push"})
 public final class PauseCommand extends ReconcilerCommand {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "resume",
         description = {
             "Resume a reconciler that an operator or a brake has paused.",
-            "The calls that a brake has held back are then made, removals too; status --pending lists them."
+            "The calls that a brake has held back are then made, including removals; status --pending lists them."
         },
         footer = {"", "Examples:", "  revtree resume push"})
 public final class ResumeCommand extends ReconcilerCommand {
@@ -34,7 +34,7 @@ public final class ResumeCommand extends ReconcilerCommand {
             ReconcilerStatus status = reconcilers.status(name);
             noteIfStopped(status);
             if (status.drifted() > 0) {
-                note(name + ": this calls no drifted target; " + nextCommand("status " + name)
+                note(name + ": resuming does not call drifted targets; " + nextCommand("status " + name)
                         + " says what they need");
             }
         }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "retry",
         description = {
-            "Make targets of a reconciler due at once.",
+            "Call targets of a reconciler again.",
             "The targets at or below PATH are called again even if they are applied, and the halts that they have caused end. The command does not wait for the calls; status shows them."
         },
         footer = {"", "Examples:", "  revtree retry push /devices/olt-01", "  revtree retry push --all"})
@@ -48,7 +48,7 @@ public final class RetryCommand extends ReconcilerCommand {
             ReconcilerStatus status = named(reconcilers, name);
             if (givesUp && path != null) {
                 note(Text.count(reconcilers.giveUp(name, path), "removal is", "removals are")
-                        + " given up; no call wipes these devices");
+                        + " given up; these devices keep their configuration");
                 return;
             }
             long count = path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path);

@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "revtree rollout RECONCILER [next|stop|now [PATH]] [OPTIONS]",
         description = {
             "Show the waves of a reconciler, or steer them.",
-            "next passes the present wave without its soak and its check, also a halted one. stop halts all open roll-outs until next. now lets the held targets at or below PATH get their newest state at once, and prints the commits that come along; without PATH, it frees all and ends every halt. These three need the role admin."
+            "next passes the current wave without its soak and its check, even if it is halted."
+                    + " stop halts all open roll-outs until you run next."
+                    + " now lets the held targets at or below PATH get their newest state at once, and prints the commits that"
+                    + " this sends; without PATH, it frees all and ends every halt. These three need the role admin."
         },
         footer = {
             "",
@@ -132,7 +135,7 @@ public final class RolloutCommand extends ReconcilerCommand {
         }
         if (!targets.isComplete()) {
             out.flush();
-            note("older commits may come along too");
+            note("older commits may be sent too");
         }
     }
 }

@@ -44,7 +44,8 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
                 }
             }
             if (rollout.last() > 0) {
-                out.line("    absent or tolerated: " + Text.count(rollout.last(), "target", "targets"));
+                out.line("    left out of the waves (absent, or failed within --tolerate): "
+                        + Text.count(rollout.last(), "target", "targets"));
             }
         }
         if (rollouts.open().isEmpty()) {
@@ -62,7 +63,7 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
                 + (status.absent() == 0
                         ? ""
                         : "; " + Text.count(status.absent(), "absent target gets", "absent targets get")
-                                + " the newest state on returning");
+                                + " the newest state when back");
     }
 
     /** Returns a text such as {@code wave 1 of 3}. */
@@ -104,9 +105,7 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
                 } else if (until != null) {
                     yield "waits for its calls, and times out " + until;
                 }
-                yield rollouts.openWave() != null
-                        ? "waits for the open wave"
-                        : "waits; the pending targets say why (status --pending)";
+                yield rollouts.openWave() != null ? "waits for the open wave" : "waits; status --pending shows why";
             }
             case CLOSED -> "waits for the window";
             case SOAKING -> "the soak ends " + until;
@@ -123,7 +122,7 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
             StatusLines.linesOf(rollout.error()).forEach(line -> out.line("      | " + line));
         }
         if (rollout.phase() != Rollout.Phase.HALTED && rollout.held() > 0) {
-            out.line("      a halt holds " + Text.count(rollout.held(), "target", "targets") + " of it");
+            out.line("      a halt holds " + Text.count(rollout.held(), "target", "targets") + " of this roll-out");
         }
     }
 
@@ -138,7 +137,7 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
                     + Text.plain(rollouts.openWave()));
         } else if (queued > 0) {
             out.line("  " + Text.count(queued, "target waits", "targets wait")
-                    + " for the next roll-out; the pending targets say why (status --pending)");
+                    + " for the next roll-out; status --pending shows why");
         }
         if (rollouts.windowOpens() != null) {
             out.line("  the window opens " + out.style().moment(rollouts.windowOpens()));

@@ -30,9 +30,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = {
-            "Print whether the tree has arrived at the devices.",
+            "Print whether the tree is applied to the devices.",
             "Each reconciler is shown with its numbers, its running instance and its first failing targets. The exit code"
-                    + " is 0 if all targets are applied, or with --wait if REV has arrived, and otherwise 1."
+                    + " is 0 if all targets are applied, or with --wait if REV is applied, and otherwise 1."
         },
         footer = {
             "",
@@ -57,7 +57,7 @@ public final class StatusCommand extends ReconcilerCommand {
             names = "--wait",
             paramLabel = "REV",
             description = "Wait until every target has been applied from this commit or a later one, or needs no call"
-                    + " for it. A check of the waves has to pass too. A commit that was taken back or is halted ends the wait. Without a name,"
+                    + " for it. A check of the waves has to pass too. The wait also ends if the commit is rolled back or halted. Without a name,"
                     + " wait for all reconcilers whose branch has the commit.")
     private @Nullable String revision;
 
@@ -190,7 +190,7 @@ public final class StatusCommand extends ReconcilerCommand {
             }
             CommitId rollback = arrival.takenBackBy();
             if (rollback != null) {
-                missing.add(each + ": " + shortId + " was taken back by commit " + CommitLines.shortId(rollback) + "; "
+                missing.add(each + ": " + shortId + " was rolled back by commit " + CommitLines.shortId(rollback) + "; "
                         + nextCommand("show " + CommitLines.shortId(rollback)) + " tells why");
             } else if (!arrival.isComplete() && arrival.halted() > 0) {
                 missing.add(
@@ -198,7 +198,7 @@ public final class StatusCommand extends ReconcilerCommand {
             } else if (!arrival.isComplete()) {
                 missing.add(each + ": " + shortId
                         + (arrival.isOnBranch()
-                                ? " has not arrived at " + Text.count(arrival.waiting(), "target", "targets")
+                                ? " was not applied to " + Text.count(arrival.waiting(), "target", "targets")
                                         + " within " + timeoutText()
                                         + (timeout == null && status.rollouts() != null ? " and the soaks" : "")
                                         + (arrival.targets() > status.targets()

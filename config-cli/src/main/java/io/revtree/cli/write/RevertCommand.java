@@ -10,20 +10,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revert",
         description = {
-            "Undo the changes of commits with one new commit.",
+            "Revert one or several commits with one new commit.",
             "The command prints the id of the new commit.",
             "If a later commit changed the same fields or nodes, commit nothing and print the conflicts as merge does."
         },
         footer = {"", "Examples:", "  revtree revert main~2", "  revtree revert main~2 main~5"})
 public final class RevertCommand extends MergingCommand {
 
-    @Parameters(index = "0", paramLabel = "REV", description = "The commit to undo.")
+    @Parameters(index = "0", paramLabel = "REV", description = "The commit to revert.")
     private String first = "";
 
     @Parameters(
             index = "1..*",
             paramLabel = "MORE",
-            description = "Further commits, up to 100 in all, in any order. They are undone newest first.")
+            description = "Further commits, up to 100 in all, in any order. They are reverted newest first.")
     private List<String> more = List.of();
 
     @Override

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Seal (encrypt) stdin for one secret field.",
             "The command prints the sealed text, for a file or for set. Nothing is committed.",
-            "On a terminal, the value is asked for and not shown. A string loses a byte order mark, and its line end if it has only one line; bytes stay as they are.",
+            "On a terminal, the value is asked for and not shown. For a string, a byte order mark is removed, and so is the"
+                    + " line end of a single line; bytes are sealed unchanged.",
             "The text is valid only at this field of this node, which need not exist yet. No private key is needed."
         },
         footer = {

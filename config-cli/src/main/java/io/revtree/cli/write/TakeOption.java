@@ -17,8 +17,8 @@ public final class TakeOption {
             paramLabel = "SIDE[:PATH]",
             description =
                     "Resolve conflicts: ours keeps what the branch has, theirs takes the other value. With a path,"
-                            + " only those at PATH and below it; the longest path decides, and one without a conflict is refused."
-                            + " A field can follow the path after a blank, as conflicts print it: 'theirs:/devices/olt-01 vlan'."
+                            + " only those at PATH and below it; the longest matching path decides, and a path without a conflict is refused."
+                            + " A field can follow the path after a space, as conflicts print it: 'theirs:/devices/olt-01 vlan'."
                             + " Repeatable.")
     private List<String> choices = List.of();
 

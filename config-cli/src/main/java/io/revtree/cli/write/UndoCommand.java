@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The {@code undo} command, which takes back the newest change of a subtree. */
+/** The {@code undo} command, which undoes the newest change of a subtree. */
 @Command(
         name = "undo",
         description = {
             "Undo the newest change of a subtree or a field.",
             "The command reverses what the newest commit that changed this place did there, and prints the id of"
                     + " the new commit.",
-            "A note on stderr names the commit that is taken back. What it did elsewhere stays. Another undo goes one"
-                    + " commit further back; to take back an undo, use revert."
+            "A note on stderr names that commit. Its changes elsewhere stay. Another undo goes one commit"
+                    + " further back; to reverse an undo, use revert."
         },
         footer = {
             "",
@@ -46,7 +46,7 @@ public final class UndoCommand extends WriteCommand {
             index = "1",
             paramLabel = "FIELD",
             arity = "0..1",
-            description = "One value of the node, such as routes[2].cluster, which alone is taken back.")
+            description = "One value of the node, such as routes[2].cluster, to undo only that value.")
     private @Nullable String field;
 
     @Override
@@ -59,7 +59,7 @@ public final class UndoCommand extends WriteCommand {
             }
             throw new CommandFault(
                     path + ": the elements of " + e.container() + " have no keys and have changed their positions,"
-                            + " so this may be another element; take back the change of the list with "
+                            + " so this may be another element; undo the change of the list with "
                             + nextCommand("undo " + Arguments.quoted(e.container())),
                     e);
         }
@@ -80,7 +80,7 @@ public final class UndoCommand extends WriteCommand {
         Commit undone = outcome.undone();
         if (undone != null && outcome.kind() != Outcome.Kind.UNCHANGED) {
             String subject = undone.message().lines().findFirst().orElse("");
-            note(Text.plain((isDryRun() || outcome.proposal() != null ? "would take back " : "took back ")
+            note(Text.plain((isDryRun() || outcome.proposal() != null ? "would undo " : "undid ")
                     + Text.count(outcome.changes().count(), "change", "changes") + " by " + undone.author()
                     + " in commit " + CommitLines.shortId(undone) + (subject.isEmpty() ? "" : ": " + subject)));
         }

@@ -26,9 +26,7 @@ abstract class WriteCommand extends CommitCommand {
                 NodeSelection selection = outcome.selection();
                 if (selection != null) {
                     note(Text.count(selection.nodes(), "node matches", "nodes match")
-                            + (selection.partial()
-                                    ? "; your rights narrow the pattern to the nodes that you may read"
-                                    : ""));
+                            + (selection.partial() ? "; only nodes that you may read were searched" : ""));
                 }
                 explain(outcome);
                 return outcome;

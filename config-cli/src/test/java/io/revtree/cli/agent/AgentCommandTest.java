@@ -167,7 +167,7 @@ class AgentCommandTest {
             awaitShownStatus("# Agents");
             succeed("set /hosts/h1 workers=900");
             awaitShownStatus("### A rejected file");
-            agent.awaitPrinted("the old file is back, and the program has run with it");
+            agent.awaitPrinted("the old file is restored, and the program has run with it");
             succeed("set /hosts/h1 workers=8");
             agent.await(() -> status().contains("1 of 2 applied"));
         }

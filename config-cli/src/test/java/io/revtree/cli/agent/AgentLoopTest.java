@@ -413,7 +413,7 @@ class AgentLoopTest {
     void aStartWithAnotherFileIsLogged() throws Exception {
         Files.writeString(folder.resolve("last-other"), "number=0");
         run();
-        assertThat(log).anyMatch(line -> line.contains("changes the --out"));
+        assertThat(log).anyMatch(line -> line.contains("--out has CHANGED"));
     }
 
     @Test

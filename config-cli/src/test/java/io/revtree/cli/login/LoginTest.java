@@ -298,8 +298,8 @@ class LoginTest {
         logIn("anna", "netops");
         restartWithOtherAudience(issuer::revoke);
 
-        revtree.run("ls").fails(3, "no longer takes your login", "revtree login --server " + url);
-        revtree.run("ls").fails(3, "no longer takes your login");
+        revtree.run("ls").fails(3, "no longer accepts your login", "revtree login --server " + url);
+        revtree.run("ls").fails(3, "no longer accepts your login");
 
         assertThat(issuer.requests(TestIssuer.TOKEN)).isEqualTo(2);
     }

@@ -97,9 +97,9 @@ class ConnectingTest {
     /** Only the URL is parsed; nothing connects. */
     @ParameterizedTest
     @CsvSource({
-        "http://config.example, for all to read",
-        "https://anna:secret@config.example, has no login",
-        "https://config.example?token=secret, has no login",
+        "http://config.example, unencrypted",
+        "https://anna:secret@config.example, must not contain a login",
+        "https://config.example?token=secret, must not contain a login",
         "https://config.example?timeout=1s, no option timeout",
         "http://localhost?ca=ca.crt, is for TLS",
         "redis://:secret@localhost, needs --store"
@@ -117,8 +117,8 @@ class ConnectingTest {
             404 | application/problem+json | {"kind": "NOT_FOUND", "detail": "there is nothing at /x/v1/state; see docs/server.md"} | check the path
             503 | application/problem+json | {"kind": "TRY_AGAIN", "detail": "redis is down"} | redis is down
             200 | text/html                | <html>    | not a Revtree server
-            200 | application/json         | {"a": 1}  | not one of Revtree
-            200 | application/json         | [1        | not one of Revtree
+            200 | application/json         | {"a": 1}  | not answer like Revtree
+            200 | application/json         | [1        | not answer like Revtree
             414 | text/html                | <html>    | shorter paths
             502 | text/html                | <html>    | check that the server behind it runs
             307 | text/plain               | moved     | redirects to /elsewhere;

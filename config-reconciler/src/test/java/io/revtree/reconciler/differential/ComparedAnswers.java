@@ -6,6 +6,7 @@ import io.revtree.ledger.LedgerProtos.Pending;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,39 @@ final class ComparedAnswers {
     private static final Pattern REFUSED_PASS = Pattern.compile("(?<=has not begun |has no roll-out ).*");
     private static final Pattern FURTHER_CONDITION = Pattern.compile("halt \\d+ \\d+");
 
+    /** The present words by those of release 0.5. */
+    private static final Map<String, String> REWORDED = Map.ofEntries(
+            Map.entry("(addition)", "new targets"),
+            Map.entry("(removal)", "removed targets"),
+            Map.entry("(move)", "moved targets"),
+            Map.entry("(repetition)", "repeated calls"),
+            Map.entry(
+                    "no target has succeeded with this change, so its failure is not tolerated",
+                    "a target failed before any" + " had succeeded with this change"),
+            Map.entry(
+                    "the error is for those who may read all of the target",
+                    "the error is hidden, because you may not read the whole target"),
+            Map.entry(
+                    "the error is for those who may read all layers of the target",
+                    "the error is hidden, because you may not" + " read all layers of the target"),
+            Map.entry(
+                    "the error is for those who may read all that the call has read",
+                    "the error is hidden, because you may" + " not read all nodes that the call has read"),
+            Map.entry("was taken back", "was rolled back"),
+            Map.entry("mend the cause", "fix the cause"),
+            Map.entry("an admin sees why", "an admin can see why"),
+            Map.entry("if the name is a slip", "if the name is a mistake"));
+
     private ComparedAnswers() {}
+
+    /** Returns a line of either build in the present words. */
+    static String reworded(String line) {
+        String result = line;
+        for (Map.Entry<String, String> words : REWORDED.entrySet()) {
+            result = result.replace(words.getKey(), words.getValue());
+        }
+        return result;
+    }
 
     static @Nullable Object of(@Nullable Object answer) {
         if (answer instanceof List<?> list) {

@@ -49,7 +49,7 @@ final class HistoryTranscript {
     }
 
     void answer(Object... words) {
-        lines.add("    " + joined(words));
+        lines.add("    " + ComparedAnswers.reworded(joined(words)));
     }
 
     /** Notes the answer to a question that is asked again and again, unless it is the same as last time. */

@@ -70,7 +70,7 @@ final class Reads {
         if (request.getField().isEmpty()) {
             node.setValue(Any.pack(reader.get(path, depth)));
         } else if (depth != 0) {
-            throw RequestException.malformed("field names one of the node's own values; leave depth unset");
+            throw RequestException.malformed("field selects a single value, so depth has no effect; leave depth unset");
         } else {
             NestedValue value = reader.get(path, NodeValues.path(request.getField()));
             node.setJson(value.json());
@@ -237,7 +237,8 @@ final class Reads {
             return refs(tree, RefKind.BRANCH, request);
         }
         if (!request.getBegins().isEmpty() || request.getLimit() != 0) {
-            throw RequestException.malformed("deleted lists all deleted branches; leave begins and limit unset");
+            throw RequestException.malformed(
+                    "the list of deleted branches cannot be narrowed; leave begins and limit unset");
         }
         ListRefsResponse.Builder response = ListRefsResponse.newBuilder();
         tree.deletedBranches().forEach(branch -> response.addRefs(TreeMessages.ref(branch)));

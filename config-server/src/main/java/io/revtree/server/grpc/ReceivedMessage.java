@@ -105,7 +105,7 @@ final class ReceivedMessage {
 
     /** Returns the refusal of a message that protobuf cannot parse. */
     static Refusal ofOtherType(IOException fault) {
-        return new Refusal(Reason.MALFORMED, "the message is not one of this method: " + fault.getMessage(), fault);
+        return new Refusal(Reason.MALFORMED, "the message does not fit this method: " + fault.getMessage(), fault);
     }
 
     private int decompressedLength() throws IOException {

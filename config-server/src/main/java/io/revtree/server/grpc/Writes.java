@@ -216,7 +216,7 @@ final class Writes {
             }
             if (edit.getFields().getPathsCount() > 0 && !edit.hasPatch()) {
                 throw RequestException.malformed(
-                        name + " has fields, which belongs to patch alone; use patch, or leave fields out");
+                        name + " sets fields, which only patch takes; use patch, or leave fields out");
             }
             return switch (edit.getEditCase()) {
                 case PUT -> new Edit.Put(path, value(edit.getPut(), path, name), false);

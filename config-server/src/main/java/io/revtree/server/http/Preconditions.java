@@ -30,7 +30,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
         List<String> match = tags(call, MATCH);
         List<String> noneMatch = tags(call, NONE_MATCH);
         if (noneMatch != null && !noneMatch.isEmpty()) {
-            throw HttpFault.badRequest("a write knows If-None-Match: * alone, which creates and never replaces");
+            throw HttpFault.badRequest("a write accepts only If-None-Match: *, which creates and never replaces");
         }
         if (match == null && call.header(UNMODIFIED) != null) {
             throw HttpFault.badRequest(UNMODIFIED + " cannot be checked here; send If-Match with the ETag of a GET");
@@ -77,7 +77,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
             String text = part.strip();
             if (!text.matches("(W/)?\".*\"")) {
                 throw HttpFault.badRequest(header + " has " + (text.isEmpty() ? "no tag" : text)
-                        + "; an entity tag stands in quotes, as in the header ETag");
+                        + "; put an entity tag in quotes, as the header ETag does");
             }
             tags.add(ContentTag.bare(text));
         }

@@ -33,14 +33,13 @@ public record SiteGuard(Set<String> hosts, Set<String> origins) {
                 && !hosts.contains(host)) {
             throw new Refusal(
                     Reason.FORBIDDEN,
-                    "this server is not known as " + host + "; start it with --host " + host + " if it is");
+                    "this server is not known as " + host + "; to allow that name, start it with --host " + host);
         }
         String origin = request.getHeaders().get("Origin");
         if (origin != null && !isOwn(origin, request) && !origins.contains(origin)) {
             throw new Refusal(
                     Reason.FORBIDDEN,
-                    "pages of " + origin + " may not call this server; start it with --origin " + origin
-                            + " if they may");
+                    "pages of " + origin + " may not call this server; to allow them, start it with --origin " + origin);
         }
     }
 

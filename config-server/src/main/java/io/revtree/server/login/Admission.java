@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * @param permit the caller's rights when the request came
  * @param tree the tree under that permit, and the only one that a request may use
  * @param mayManageBranch returns whether the caller may create and delete the branch of a name
- * @param mayDecide whether the caller may confirm a waiting commit, or take it back
+ * @param mayDecide whether the caller may confirm a waiting commit, or roll it back
  */
 public record Admission(
         Caller caller,

@@ -39,7 +39,7 @@ public final class Logins {
             if (caller.byCookie() && !isRead && !request.getHeaders().contains(PAGE_HEADER)) {
                 throw new Refusal(
                         Reason.FORBIDDEN,
-                        "a cookie alone makes no changes; scripts send a token as Authorization: Bearer TOKEN");
+                        "a write needs more than a cookie; scripts send a token as Authorization: Bearer TOKEN");
             }
             return caller;
         }

@@ -49,7 +49,7 @@ public final class SessionStore {
     SessionRecord create(String cookie, Identity owner, Map<String, String> content) {
         Stored record = new Stored(cookie);
         boolean isStored = call(() -> refs.areSupported()
-                && unlessRefused("a session holds only at this server", () -> {
+                && unlessRefused("a session is valid only at this server", () -> {
                     makeRoom(record.id.substring(0, 1));
                     return refs.move(record.id, null, SealedSession.seal(cookie, Header.of(owner, now()), content));
                 }));
@@ -154,7 +154,7 @@ public final class SessionStore {
             }
             Map<String, String> content = SealedSession.open(cookie, value);
             if (content != null && age(value) > REWRITE_SECONDS) {
-                boolean unused = unlessRefused("a session is not prolonged", () -> write(value, content));
+                boolean unused = unlessRefused("a session could not be extended", () -> write(value, content));
             }
             return content;
         }

@@ -56,7 +56,7 @@ public final class TokenList {
      */
     public String add(String name, Role role, @Nullable Duration lifetime, Duration keepOld) throws IOException {
         if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("the name of a token is a text on one line");
+            throw new IllegalArgumentException("the name of a token must be one line of text");
         }
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);

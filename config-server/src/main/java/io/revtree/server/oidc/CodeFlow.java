@@ -127,7 +127,7 @@ public record CodeFlow(Issuers issuers, Sessions sessions, AuditLog audit) {
                 || client == null
                 || !flow.issuer().equals(name)
                 || !flow.state().equals(parameters.text("state"))) {
-            return refuse(request, "/", "stale", "the login has not begun in this browser, or too long ago");
+            return refuse(request, "/", "stale", "the login began in another browser, or too long ago");
         }
         response.getHeaders().add("Set-Cookie", Flow.removal(request));
         String code = parameters.text("code");

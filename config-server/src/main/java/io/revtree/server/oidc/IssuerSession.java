@@ -157,7 +157,7 @@ final class IssuerSession implements Sessions.Session {
             Granted granted = client.refresh(claimed.refresh());
             next = granted.refresh().isEmpty() ? next : next.withRefresh(granted.refresh());
             if (granted.id().isEmpty()) { // not a refusal, so the last one holds until it expires
-                throw new IssuerFault("a refresh brings no ID token, so a session ends with its first");
+                throw new IssuerFault("a refresh returns no ID token, so a session ends when its first token expires");
             }
             Token verified = client.verify(granted);
             if (!Objects.equals(subject(granted.id()), subject(claimed.id()))) {

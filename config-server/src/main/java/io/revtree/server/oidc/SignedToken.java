@@ -45,7 +45,7 @@ record SignedToken(SignedJWT jwt, JWTClaimsSet claims) {
             jwt = JWTParser.parse(text);
             claims = jwt.getJWTClaimsSet();
         } catch (ParseException | RuntimeException e) { // without the cause, which can quote the token
-            throw refusal("is not a well-formed JSON Web Token; send it as its issuer has made it");
+            throw refusal("is not a well-formed JSON Web Token; send it unchanged, as its issuer made it");
         }
         if (!(jwt instanceof SignedJWT signed) || claims == null) {
             throw refusal("is unsigned or encrypted; send a signed one");

@@ -189,7 +189,8 @@ public final class ReceiversReader {
     private static URI page(String text) {
         URI page = url(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
         if (page.getRawQuery() != null || page.getRawFragment() != null) {
-            throw new IllegalArgumentException("page is the beginning of all links; remove the part from ? or # on");
+            throw new IllegalArgumentException("page is the base of all links, so it cannot have a query or a fragment;"
+                    + " remove the part from ? or # on");
         }
         return page;
     }

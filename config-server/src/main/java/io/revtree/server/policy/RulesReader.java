@@ -122,7 +122,8 @@ public final class RulesReader {
             branches.refuse("{name} stands only for a key in a pattern; name the branches without braces");
         }
         if (branches != null && !keys.containsKey("write")) {
-            branches.refuse("branches limits only write, which this rule lacks; the other rights hold on all branches");
+            branches.refuse(
+                    "branches limits only the right write, which this rule does not grant; the other rights apply to all branches");
         }
         if (rule.problems().reports() == before && RIGHTS.stream().noneMatch(keys::containsKey)) {
             rule.refuse("the rule grants nothing; add read, write, reveal, approve or drive");
@@ -157,7 +158,7 @@ public final class RulesReader {
     private @Nullable Who whoWithName(Value entry) {
         Who who = who(entry);
         if (who != null && !RuleTemplate.callerName(who).matches("[^{}]*\\{name}[^{}]*")) {
-            entry.refuse("each caller of a rule with a placeholder has {name} once, and no other braces;"
+            entry.refuse("in a rule with a placeholder, each caller must contain {name} once, and no other braces;"
                     + " write token:host-{name} or user:ISSUER/{name}, or give this caller its own rule");
         }
         return who;
@@ -175,7 +176,7 @@ public final class RulesReader {
         }
         for (String kind : List.of("token", "group", "user")) {
             if (entry.json().getAsJsonObject().has(kind)) {
-                entry.refuse("a caller has no space after \"" + kind + ":\"; write " + Who.FORMS);
+                entry.refuse("a caller must not have a space after \"" + kind + ":\"; write " + Who.FORMS);
                 return null;
             }
         }

@@ -52,7 +52,7 @@ public final class CommitsResource {
         return merging(call).reply(new Write.CherryPick(revision(call)));
     }
 
-    /** Takes back the newest change of {@code path}, or of its value {@code field}, that is not undone yet. */
+    /** Undoes the newest change of {@code path}, or of its value {@code field}, that is not undone yet. */
     public static Reply undo(HttpCall call) {
         String path = Objects.requireNonNullElse(call.parameters().text("path"), "/");
         String field = call.parameters().text("field");
@@ -62,7 +62,7 @@ public final class CommitsResource {
     /** Returns {@code path} to its state in {@code rev}. */
     public static Reply restore(HttpCall call) {
         WriteCall write = deciding(call);
-        Preconditions.refuse(call, "give base, the commit that was read; it does for path what require does");
+        Preconditions.refuse(call, "give base, the commit that was read; the write then checks path as require would");
         String revision = revision(call);
         return write.reply(new Write.Restore(
                 call.parameters().required("path"), revision, call.parameters().text("base")));

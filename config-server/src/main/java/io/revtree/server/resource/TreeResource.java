@@ -48,7 +48,7 @@ public final class TreeResource {
             return inUrl.isEmpty() ? "/" : inUrl;
         }
         if (inUrl.length() > 1) {
-            throw HttpFault.badRequest("the path stands in the URL and in the parameter path; give one of them");
+            throw HttpFault.badRequest("the path is given both in the URL and in the parameter path; give one of them");
         }
         return parameter;
     }
@@ -69,7 +69,7 @@ public final class TreeResource {
         int depth = call.parameters().depth();
         if (depth > 0) {
             throw HttpFault.badRequest(
-                    "PUT replaces own fields, or all below with depth=all; there is nothing between");
+                    "PUT replaces either the node's own fields, or with depth=all its whole subtree; it takes no other depth");
         }
         SourceMap body = body(call, path, false);
         return write(call, new Edit.Put(path, body.nodes().get(0), depth < 0), depth < 0, body);

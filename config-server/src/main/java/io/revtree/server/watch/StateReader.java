@@ -48,7 +48,7 @@ final class StateReader {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            throw new Refusal(Refusal.Reason.BUSY, "the server stops; try again", e);
+            throw new Refusal(Refusal.Reason.BUSY, "the server is stopping; try again", e);
         }
     }
 

@@ -122,7 +122,7 @@ public final class Watches implements AutoCloseable {
 
     private void requireRoom() {
         if (isClosed || count() >= STREAMS_MAX) {
-            throw new Refusal(Reason.BUSY, "the server takes no more watches for now; try again");
+            throw new Refusal(Reason.BUSY, "the server has too many open watches; try again");
         }
     }
 

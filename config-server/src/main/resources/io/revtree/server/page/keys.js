@@ -85,7 +85,7 @@ export function showKeys() {
             </div>`,
         )}
       </dl>
-      <p class="note">Press Tab until a line of the page is marked; then the arrows work.</p>
+      <p class="note">Press Tab until a line of the page has the focus; the arrow keys then work.</p>
       <footer><button class="main">Close</button></footer>
     </form>`,
     dialog,

@@ -7,7 +7,7 @@ import {entered, holdOpen, problemLine, report, submitted} from './widgets/dom.j
 /** The texts for the words with which the server returns a browser from a login that has failed. */
 const FAILURES = new Map([
   ['stale', 'The login took too long, or began in another tab or browser. Log in again.'],
-  ['denied', 'The login was declined at the issuer.'],
+  ['denied', 'The identity provider declined the login.'],
   ['away', 'The issuer is not available. Try again in a moment.'],
   ['refused', 'The login could not be completed. An administrator finds the reason in the audit log of the server.'],
 ]);
@@ -118,7 +118,7 @@ export async function logInAgain() {
   };
   // The heading takes the focus, so that the keys of a user who is typing reach no control.
   const introduction = html`<h1 tabindex="-1" autofocus>Log in again</h1>
-    <p>Your session has ended. Your input is kept, and the deadlines of commits run on.</p>`;
+    <p>Your session has ended. Your input is kept. The deadlines of unconfirmed commits keep running.</p>`;
   const caller = await new Promise((resolve) => {
     logins.onmessage = () => callerIfAny().then((found) => found && resolve(found), asProblem);
     render(loginForm(introduction, visit, resolve), dialog);

@@ -134,7 +134,7 @@ export function openSwitcher(page) {
       <ul class="bare">
         ${names.map(row)} ${isNew && mayCreate ? creation(begins) : nothing}
       </ul>
-      ${isNew && !names.length && !mayCreate ? html`<p class="empty">No branch begins like this.</p>` : nothing}
+      ${isNew && !names.length && !mayCreate ? html`<p class="empty">No branch name starts with this text.</p>` : nothing}
       ${hasMore ? html`<p class="empty">There are more. Type the beginning of a name.</p>` : nothing}
       <footer>
         <a href=${places.link('/branches')}>All branches and tags</a>

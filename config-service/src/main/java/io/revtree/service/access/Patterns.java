@@ -101,7 +101,7 @@ public final class Patterns {
             if (segment.equals(placeholder) && Bridge.fits(schema, sample.toString())) {
                 throw new IllegalArgumentException(
                         template + ": " + placeholder + " could match a field or a position here;"
-                                + " put it behind the full path of a container with keys");
+                                + " put it after the full path of a container with keys");
             }
             sample = sample.with(segment.equals(placeholder) ? SAMPLE_KEY : segment);
         }

@@ -68,7 +68,7 @@ public final class AgentService implements AutoCloseable {
         rights.require(targets);
         if (request.isLost() && WaitingAgent.isPattern(targets)) {
             throw RequestException.malformed(
-                    "only the state of a single target can be lost; give its path instead of a pattern");
+                    "an agent can report a lost state only for a single target; give its path instead of a pattern");
         }
         checkReads(request, reconciler.hasReads());
         Supplier<DriveRights> current = () -> rights(permit.now(), request.reconciler(), reconciler);
@@ -88,9 +88,9 @@ public final class AgentService implements AutoCloseable {
 
     private static void checkReads(CallRequest request, boolean hasReads) {
         if (request.isWantedOnly() && hasReads) {
-            throw RequestException.unfit(
-                    "the calls of the reconciler " + request.reconciler()
-                            + " have reads, which the agent's file would lack; leave out --out, and let a program write the file");
+            throw RequestException.unfit("the calls of the reconciler " + request.reconciler()
+                    + " include other nodes (reads), which the agent's file would lack;"
+                    + " leave out --out, and let a program write the file");
         }
     }
 
@@ -99,7 +99,7 @@ public final class AgentService implements AutoCloseable {
         AgentDispatcher reconciler = reconciler(permit, report.reconciler());
         ConfigPath target = reconciler.spelled(report.path());
         if (WaitingAgent.isPattern(target)) {
-            throw RequestException.malformed("a report has the path of its call, not a pattern");
+            throw RequestException.malformed("a report needs the path of its call, not a pattern");
         }
         DriveRights rights = rights(permit, report.reconciler(), reconciler);
         rights.require(target);

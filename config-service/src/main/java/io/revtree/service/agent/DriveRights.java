@@ -84,8 +84,8 @@ record DriveRights(Permit permit, String reconciler, ConfigSnapshot state) imple
     public void requireLayer(String path, String layer, boolean reveals) {
         boolean mayRead = permit.readable().extent(state, layer).hasPlace();
         if (!mayRead || (reveals && !permit.revealable().extent(state, layer).hasPlace())) {
-            throw permit.refusal((mayRead ? "reveal the secrets of " : "read ") + layer + ", from which its read of "
-                    + path + " inherits");
+            throw permit.refusal(
+                    (mayRead ? "reveal the secrets of " : "read ") + layer + ", from which " + path + " inherits");
         }
     }
 

@@ -132,10 +132,7 @@ final class Connection {
                 | UnsupportedOperationException
                 | DateTimeException e) {
             http.disconnect();
-            throw lost(
-                    request,
-                    "gave an answer that is not one of Revtree 0.3 or later; check the host, port and path",
-                    e);
+            throw lost(request, "did not answer like Revtree 0.3 or later; check the host, port and path", e);
         }
     }
 
@@ -175,7 +172,7 @@ final class Connection {
             throw new StoreUnavailableException(
                     address.base() + " cannot be reached over TLS (" + reason(e)
                             + "); check that it has TLS, and name its"
-                            + " authority with ?ca=FILE, or a client certificate with &cert=FILE&key=FILE",
+                            + " certificate authority with ?ca=FILE, or a client certificate with &cert=FILE&key=FILE",
                     e);
         } catch (IOException e) {
             throw new StoreUnavailableException(

@@ -54,7 +54,7 @@ record Refusals(String server, Answers answers) {
     /** Returns the exception for a write that may have been carried out. */
     static UnknownOutcomeException unknownOutcome(String problem, @Nullable Exception cause) {
         return new UnknownOutcomeException(
-                problem + "; the outcome is unknown, so look whether the change was made before you repeat it", cause);
+                problem + "; the outcome is unknown, so check whether the change was made before you repeat it", cause);
     }
 
     RuntimeException of(ApiRequest request, int status, HttpURLConnection response) throws IOException {

@@ -42,7 +42,7 @@ record ServerUrl(String base, @Nullable SSLSocketFactory tls, Duration connectTi
         StoreUrl url = StoreUrl.parse(text);
         if (url.user() != null || url.password() != null || url.optionNames().contains("token")) {
             throw new InvalidStoreUrlException(
-                    "the URL of a server has no login; give the token in REVTREE_TOKEN or with --token-file");
+                    "the URL of a server must not contain a login; give the token in REVTREE_TOKEN or with --token-file");
         }
         for (String option : url.optionNames()) {
             if (!OPTIONS.contains(option)) {
@@ -59,7 +59,7 @@ record ServerUrl(String base, @Nullable SSLSocketFactory tls, Duration connectTi
             TlsSettings.refuseOptions(url, "write https://");
             if (!Set.of("localhost", "127.0.0.1", "::1").contains(hosts.get(0).host())) {
                 throw new InvalidStoreUrlException(
-                        url + " would send the token over the network for all to read; write https://");
+                        url + " would send the token over the network unencrypted; write https://");
             }
         }
         return new ServerUrl(

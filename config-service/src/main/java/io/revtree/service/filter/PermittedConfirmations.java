@@ -33,7 +33,7 @@ public final class PermittedConfirmations implements Confirmations {
         return readable.takenBack();
     }
 
-    /** Returns whether the caller may confirm a waiting commit, or take it back. Nobody may while the commit is damaged. */
+    /** Returns whether the caller may confirm a waiting commit, or roll it back. Nobody may while the commit is damaged. */
     public boolean mayDecide(DeadlineStatus waiting) {
         try {
             return writesAllOf(waiting);
@@ -64,7 +64,7 @@ public final class PermittedConfirmations implements Confirmations {
 
     @Override
     public DeadlineStatus rollback(@Nullable String revision) {
-        return readable.rollback(decidable(revision, "take back"));
+        return readable.rollback(decidable(revision, "roll back"));
     }
 
     /** Returns the id of a commit that the caller may decide on. One that has ended may be pruned, and nothing changes it. */
@@ -72,7 +72,8 @@ public final class PermittedConfirmations implements Confirmations {
         DeadlineStatus status = status(revision);
         String id = status.commit().toString();
         if (!status.hasEnded() && !writesAllOf(status)) {
-            throw permit.refusal(action + " commit " + id + ", which needs the right to write all that it changed");
+            throw permit.refusal(
+                    action + " commit " + id + ", which needs the right to write everything that it changed");
         }
         return id;
     }

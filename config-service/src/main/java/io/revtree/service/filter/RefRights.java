@@ -44,7 +44,7 @@ public record RefRights(ConfigRoot root, Permit permit) {
         }
         if (permit.isNamed(name) || permit.isLive(name)) {
             permit.requireAdmin(
-                    "create or delete branch '" + name + "', which the server, a rule or a reconciler names");
+                    "create or delete branch '" + name + "', which the server, an access rule or a reconciler uses");
         }
     }
 

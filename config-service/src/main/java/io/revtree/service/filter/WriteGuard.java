@@ -77,8 +77,9 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         throw permit.refusal(
                 layer.isEmpty()
                         ? "let a node inherit a secret from " + HIDDEN
-                        : (mayRead(layer) ? "reveal the secrets of " : "read ") + layer
-                                + ", from which this change lets a node inherit");
+                        : mayRead(layer)
+                                ? "let a node inherit the secrets of " + layer + " without the right to reveal them"
+                                : "let a node inherit from " + layer + " without the right to read it");
     }
 
     /** Nothing refuses a rollback, so the write that it would turn into a gain is refused instead. */

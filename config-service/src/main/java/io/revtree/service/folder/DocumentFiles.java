@@ -102,8 +102,8 @@ public final class DocumentFiles {
                 if (!(filled.parse() instanceof JsonObject members)) {
                     throw new InvalidJsonException(
                             text.positionOf("$"),
-                            "a file in a directory is one node, and needs names at its top; put the content below a name such as items,"
-                                    + " or give a list of nodes as a file by itself");
+                            "a file in a directory is one node, so its top level must be a mapping; put the content below a name such as"
+                                    + " items, or give a list of nodes as a file by itself");
                 }
                 reader.accept(new ChildFile(file, segment, filled, members));
             });

@@ -267,7 +267,7 @@ public final class FolderExport {
             Folder.checkName(name);
             return name;
         } catch (ConfigException e) {
-            throw RequestException.malformed(e.getMessage() + "; give such a one with --name");
+            throw RequestException.malformed(e.getMessage() + "; give a valid name with --name");
         }
     }
 

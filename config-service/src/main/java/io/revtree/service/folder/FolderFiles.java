@@ -118,9 +118,8 @@ public final class FolderFiles {
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
         FolderFiles files = null;
         if (manifest != null && older == null && manifest.isOutdatedFor(schema)) {
-            throw new InputException(
-                    "a migration has given values another spelling or place, and only one of " + folder.folder()
-                            + " and the branch has that; export the folder again, with revtree export --dir DIR");
+            throw new InputException("a migration has converted or moved values in either " + folder.folder()
+                    + " or the branch, but not in both; export the folder again, with revtree export --dir DIR");
         }
         if (manifest != null) {
             try {

@@ -113,7 +113,9 @@ public final class FolderTexts {
                     counter.run();
                 } else if (isNode || Files.isDirectory(entry) || (kind.isSymbolicLink() && !Files.exists(entry))) {
                     // A link in a pull request could lead a pipeline to any file of its machine.
-                    faults.add(shown(name), "links and special files are not followed; put the content itself here");
+                    faults.add(
+                            shown(name),
+                            "links and special files are not followed; replace this one with a regular file");
                 } else {
                     otherFiles.add(name);
                 }

@@ -152,6 +152,6 @@ final class FolderWriter {
                 ? "permission denied"
                 : e instanceof FileAlreadyExistsException ? e.getMessage() + " is in the way" : e.getMessage();
         return new InputException(
-                folder.shown(name) + " cannot be " + done + ": " + reason + "; mend that, and export again", e);
+                folder.shown(name) + " cannot be " + done + ": " + reason + "; fix that, and export again", e);
     }
 }

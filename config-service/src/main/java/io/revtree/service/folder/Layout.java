@@ -145,8 +145,8 @@ final class Layout {
         if (segment == null) {
             throw new InputException(
                     isShortened
-                            ? "the name stands for a long key that long_keys in " + Manifest.FILE
-                                    + " lacks; restore it there"
+                            ? "the name abbreviates a long key that is missing from long_keys in " + Manifest.FILE
+                                    + "; restore it there"
                             : "a % in a name begins the escape of a byte of UTF-8, such as %2F; a plain % is %25");
         }
         if (!above.isContainer) {

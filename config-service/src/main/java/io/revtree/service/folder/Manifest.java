@@ -157,7 +157,7 @@ public record Manifest(
                                         || FileNames.of(segments[i]).contains(parts[i])));
     }
 
-    /** Returns whether the files were exported across a mapping or a move of values, so that an unedited one would take that back. */
+    /** Returns whether the files were exported across a mapping or a move of values, so that an unedited one would undo that. */
     boolean isOutdatedFor(Schema schema) {
         return commit != null && !Objects.equals(mappings, Bridge.mappingsHash(schema));
     }

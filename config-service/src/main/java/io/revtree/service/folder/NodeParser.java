@@ -228,7 +228,7 @@ final class NodeParser {
                             file.path(),
                             leaf.pathByPositions().toString(),
                             leaf.path()
-                                    + " is a secret in the clear; replace it with the text that revtree seal prints");
+                                    + " is a secret in plain text; replace it with the text that revtree seal prints");
                 }
             });
         }

@@ -88,7 +88,7 @@ record AlarmEvents(ConfigRoot root, EventRecords records, EventKind kind, Suppli
         return halt == null ? event : event.explaining(halt);
     }
 
-    /** Returns the halt of an alarm; null if it has ended, since its remedy would then take back commits for nothing. */
+    /** Returns the halt of an alarm; null if it has ended, since its remedy would then revert commits for nothing. */
     private @Nullable RolloutHalt lasting(String name, Alarm alarm) {
         try {
             return Stream.ofNullable(reconcilers.get().status(name).rollouts())

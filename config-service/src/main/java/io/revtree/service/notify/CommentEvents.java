@@ -48,6 +48,6 @@ record CommentEvents(ConfigRoot root, EventRecords records, Region paths) implem
                 return event == null ? null : event.with("author", comment.getAuthor());
             }
         }
-        return Notification.gap(EventKind.COMMENT, time, "the proposal of a comment is not remembered any more");
+        return Notification.gap(EventKind.COMMENT, time, "the proposal of a comment is no longer stored");
     }
 }

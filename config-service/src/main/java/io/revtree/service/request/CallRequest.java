@@ -15,7 +15,7 @@ public record CallRequest(String reconciler, String path, Duration fallBack, boo
     /** Checks the time, for which a lost call keeps its slot. */
     public CallRequest {
         if (fallBack.isNegative() || fallBack.compareTo(Duration.ofHours(1)) > 0) {
-            throw RequestException.malformed("the time to fall back is at most 1h");
+            throw RequestException.malformed("the time to fall back must be at most 1h");
         }
     }
 }

@@ -17,7 +17,7 @@ public final class RequestException extends ConfigException {
         UNFIT(FaultKind.INVALID),
         /** A condition of the request does not hold. */
         CONDITION_FAILED(FaultKind.CONFLICT),
-        /** The history has no commit that an undo can take back. */
+        /** The history has no commit that an undo can reverse. */
         NOTHING_TO_UNDO(FaultKind.CONFLICT),
         /** The caller lacks a right. */
         FORBIDDEN(FaultKind.REFUSED),

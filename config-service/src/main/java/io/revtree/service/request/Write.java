@@ -48,7 +48,8 @@ public sealed interface Write {
             }
             if (edits.size() != 1 || !conditions.isEmpty() || base != null) {
                 throw RequestException.malformed(
-                        "an edit with where selects in the newest state, and is a commit of its own; leave out other edits, base and require");
+                        "an edit with where applies to the newest state, and must be the only edit of its commit;"
+                                + " leave out other edits, base and require");
             }
             return new Bulk(edits.get(0), where, nodes -> {});
         }
@@ -134,7 +135,7 @@ public sealed interface Write {
      * The opposite of the newest change of a place that is not undone yet. Another undo goes one commit further back.
      *
      * @param path the place, with everything below it
-     * @param field one value of the node at the path, which alone is taken back; null for all
+     * @param field one value of the node at the path, which alone is undone; null for all
      */
     record Undo(String path, @Nullable FieldPath field) implements Write {
 

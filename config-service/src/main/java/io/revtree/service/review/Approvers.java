@@ -91,7 +91,7 @@ final class Approvers {
         if (approver.caller().ceiling() == Identity.Ceiling.READ) {
             return name + " has the role read, and approving needs the role write";
         } else if (change.firstChange(Region.ALL, approver.readable()) != null) {
-            return name + " may not read all of the change, as an approver must";
+            return name + " may not read the whole change, which an approver must be able to do";
         }
         Region own = approver.approvable();
         if (own != Region.NONE
@@ -99,7 +99,7 @@ final class Approvers {
             return null;
         }
         return judged().stream().anyMatch(place -> place.isOwn() && place.isIn(own))
-                ? name + " may not read all layers of the changed nodes, as their approver must"
+                ? name + " may not read all layers of the changed nodes, which an approver must be able to do"
                 : name + " lacks the right to approve the changed paths";
     }
 
@@ -130,16 +130,16 @@ final class Approvers {
 
     private @Nullable String judge(Approval approval) {
         if (!ChangeId.parse(ProposalRecords.changeOf(approval)).equals(id)) {
-            return "the change is not the one that " + approval.getApprover() + " has approved";
+            return "the change was altered after " + approval.getApprover() + " approved it";
         } else if (!approval.getInputs().isEmpty() && !hasSameInputs(approval)) {
-            return "the values with which " + approval.getApprover() + " has checked it have changed; repeat the check";
+            return "the values that " + approval.getApprover() + " tested it with have changed; repeat the check";
         }
         Permit approver = permitOf(approval);
         String series = approval.getLogin().getTokenSeries();
         if (approver == null) {
             return "the login of " + approval.getApprover() + " was removed";
         } else if (!series.isEmpty() && !approver.hasTokenOf(series)) {
-            return "the token with which " + approval.getApprover() + " has approved was revoked";
+            return "the token that " + approval.getApprover() + " approved with was revoked";
         }
         return whyNot(approver);
     }

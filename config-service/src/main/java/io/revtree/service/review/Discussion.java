@@ -66,7 +66,7 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
         } else if (!mayRead()) {
             throw view.permit()
                     .refusal("read all nodes that proposal " + view.entry().getId()
-                            + " changes, as the author of a comment must");
+                            + " changes, which commenting requires");
         }
     }
 

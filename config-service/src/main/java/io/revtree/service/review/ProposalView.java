@@ -117,7 +117,8 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
                 whole != null && !isAllReadable(),
                 entry.getApprovalsList().stream()
                         .map(each -> StoredProposals.approval(
-                                each, each.getHasCounted() ? null : "the proposal has ended without it"))
+                                each,
+                                each.getHasCounted() ? null : "the proposal ended without counting this approval"))
                         .toList(),
                 0,
                 refusal,

@@ -247,7 +247,7 @@ final class TrialMerge {
                 "proposal " + entry.getId() + " needs " + (waiting.size() > 1 ? "at least " : "")
                         + Text.count(missing, "more approval", "more approvals") + " of its change; "
                         + (isUniform
-                                ? "ask an approver"
+                                ? "ask an approver to run revtree approve " + entry.getId()
                                 : waiting.get(0).sentence()
                                         + (waiting.size() > 1 ? ", and its review lists the other paths" : "")));
     }

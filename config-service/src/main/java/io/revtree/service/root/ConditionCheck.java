@@ -63,8 +63,8 @@ final class ConditionCheck {
             throw foreign(condition.tags().get(0), path);
         }
         if (tags.stream().anyMatch(ContentTag::isEffective)) {
-            throw RequestException.conditionFailed("the tag is of the effective values of " + path
-                    + ", and a write changes own values; read it without effective");
+            throw RequestException.conditionFailed("the tag is for the effective values of " + path
+                    + ", but a write changes the node's own values; read it without effective");
         }
         boolean isTooShallow = false;
         for (ContentTag tag : tags) {

@@ -102,7 +102,7 @@ final class EffectiveState extends SnapshotState {
     public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
         if (hasCleared) {
             throw RequestException.malformed(
-                    "cleared parts are known for own values alone; leave out cleared or effective");
+                    "cleared works only with a node's own values; leave out cleared or effective");
         }
         return super.blame(path, isFirstParent, false);
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edit of an undo of one value: it takes back the newest change of that value that is not undone yet. It follows the value back
+ * The edit of an undo of one value: it undoes the newest change of that value that is not undone yet. It follows the value back
  * through the commits of its node, also where elements had other positions. Used once.
  */
 final class FieldUndoing implements UndoEdits {
@@ -56,7 +56,7 @@ final class FieldUndoing implements UndoEdits {
     private Message version;
 
     private @Nullable NestedValue value;
-    private String whyNoOlder = "no commit that is kept has changed it";
+    private String whyNoOlder = "no remaining commit has changed it";
     private @Nullable Commit undone;
     private @Nullable ConfigTransaction edits;
 
@@ -119,7 +119,7 @@ final class FieldUndoing implements UndoEdits {
                 target++;
             }
             if (!has(target, log) || !undoesAll(change, change(target, log))) {
-                return change; // it was cherry-picked from another branch, or took back only a part of the value
+                return change; // it was cherry-picked from another branch, or undid only a part of the value
             }
             i = target;
         }

@@ -41,7 +41,8 @@ record RootRefs(ConfigRoot root, RefKind kind) {
 
     private Commit createBranch(String name, String revision, boolean isConditional, @Nullable CommitId expected) {
         if (expected != null) {
-            throw RequestException.unfit("there is a branch '" + name + "' already, and only commits move one");
+            throw RequestException.unfit(
+                    "there is a branch '" + name + "' already, and only a commit can move a branch");
         }
         try {
             return root.branch(name, revision).head().commit();

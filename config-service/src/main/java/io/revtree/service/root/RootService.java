@@ -115,7 +115,7 @@ public final class RootService implements TreeService {
         ProposalBranches.checkDeletion(root, options.author(caller.caller().name()), caller, branch);
     }
 
-    /** Returns whether a caller may confirm a waiting commit, or take it back. */
+    /** Returns whether a caller may confirm a waiting commit, or roll it back. */
     public boolean mayDecide(Permit caller, DeadlineStatus waiting) {
         return caller.isByRules()
                 ? new PermittedConfirmations(root, caller).mayDecide(waiting)

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits that {@code undo} can take back at one place, newest first. An undo notes in its {@link UndoTrailer} which commit it
- * took back and where. An undo is never taken back itself, also that of a neighbour in a list without keys. Used once.
+ * The commits that {@code undo} can reverse at one place, newest first. An undo notes in its {@link UndoTrailer} which commit it
+ * reversed and where. An undo is never undone itself, also that of a neighbour in a list without keys. Used once.
  */
 final class UndoHistory {
 
@@ -53,7 +53,7 @@ final class UndoHistory {
         }
         if (skippedTo != null) {
             throw Undoing.refusal(place + ": the commit that was undone last is not in the history, because it was"
-                    + " pruned or is on another branch; restore returns to any state");
+                    + " pruned or is on another branch; use restore to return to an earlier state");
         }
         return null;
     }

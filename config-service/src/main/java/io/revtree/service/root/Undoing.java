@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The edits of one undo: they take back the newest change of a place that is not undone yet. */
+/** The edits of one undo: they undo the newest change of a place that is not undone yet. */
 final class Undoing implements UndoEdits {
 
     static final String MAY_BE_PRUNED =
-            "the commit that changed it last may have been pruned; restore returns to any state";
+            "the commit that changed it last may have been pruned; use restore to return to an earlier state";
 
     private static final int SHORT_ID_DIGITS = 12;
 
@@ -61,7 +61,7 @@ final class Undoing implements UndoEdits {
                 }
                 ConfigSnapshot after = root.at(next.id().toString());
                 if (place.isRoot() && Bridge.bringsMigration(root.at(before).schema(), after.schema())) {
-                    throw cannotUndo(next, "has brought a migration, which a tree cannot give back");
+                    throw cannotUndo(next, "contains a migration, which cannot be undone");
                 }
                 if (Bridge.CORE.isSchemaUpgrade(after)) {
                     continue;
@@ -82,7 +82,7 @@ final class Undoing implements UndoEdits {
             }
         }
         throw refusal(path + ": nothing is left to undo; "
-                + (wasPruned() ? "older commits were pruned" : "it is as in the first commit of the tree"));
+                + (wasPruned() ? "older commits were pruned" : "it is unchanged since the first commit of the tree"));
     }
 
     /** Returns whether the first commit of the tree was pruned. */
@@ -99,13 +99,13 @@ final class Undoing implements UndoEdits {
     private static RequestException changedNoValue(Commit commit) {
         String what = commit.parents().size() > 1
                 ? "is a merge that changed no value"
-                : "changed only the schema, which a tree cannot give back";
+                : "changed only the schema, which cannot be undone";
         return cannotUndo(commit, what);
     }
 
     private static RequestException cannotUndo(Commit commit, String what) {
-        return refusal("commit " + shortId(commit) + " " + what
-                + "; to take back an earlier change, name its place (undo PATH) or its commit (revert REV)");
+        return refusal(
+                "commit " + shortId(commit) + " " + what + "; for an earlier change, use undo PATH or revert REV");
     }
 
     static RequestException refusal(String problem) {

@@ -128,7 +128,7 @@ public final class DataShape {
             if (mayHoldValue && depth == 0) {
                 throw new InvalidJsonException(
                         source.text.positionOf("$." + name),
-                        "a name with a colon has no value; put a blank behind that colon, or write ~ as the value");
+                        "a name with a colon has no value; put a space after that colon, or write ~ as the value");
             }
             if (mayHoldValue || !InferredNames.canBeJsonName(name)) {
                 becomeMap();

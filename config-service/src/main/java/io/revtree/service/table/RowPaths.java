@@ -61,7 +61,7 @@ final class RowPaths {
         boolean isByPosition = pathColumn < 0 && key.isEmpty();
         if (appends && !isByPosition) {
             throw RequestException.unfit(
-                    "these rows name their nodes, and so replace the values of existing ones; leave out --append");
+                    "these rows have keys or paths, so they update existing nodes; leave out --append");
         }
         this.first = isByPosition ? Math.toIntExact(state.count(place.path().toString())) : 0;
         if (first > 0 && !appends) {
@@ -167,7 +167,7 @@ final class RowPaths {
         }
         if (isNew && pathColumn < 0 && TOTALS.contains(given)) {
             throw RequestException.unfit(
-                    given + " looks like a row of sums; remove it, or add the node by itself first");
+                    given + " looks like a row of totals; remove it, or add the node by itself first");
         }
         Map<String, String> unnamed = isNew ? others.computeIfAbsent(path.above(), this::withoutRows) : Map.of();
         String near = unnamed.isEmpty() ? null : unnamed.get(folded(given));

@@ -87,7 +87,7 @@ public record FieldCondition(Operator operator, FieldAssignment operands) {
                 && operator != Operator.MATCHES
                 && (operands.value().startsWith("=")
                         || (!place.isFree() && operands.value().matches("([\"']).*\\1")))) {
-            throw RequestException.unfit(operands.written() + ": write the value directly behind " + operator.symbol
+            throw RequestException.unfit(operands.written() + ": write the value directly after " + operator.symbol
                     + ", without quotes or a further =");
         }
         if (!operator.isEquality()) {

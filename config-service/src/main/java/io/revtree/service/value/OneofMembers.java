@@ -23,7 +23,7 @@ public final class OneofMembers {
                 String other = oneofs.put(above.pointer() + "/" + oneof.getName(), field.getName());
                 if (other != null && !other.equals(field.getName())) {
                     throw RequestException.unfit(
-                            written + ": stands beside " + other + "; only one of the two can be set");
+                            written + ": is set together with " + other + "; only one of the two can be set");
                 }
             }
         }

@@ -148,7 +148,7 @@ public final class ValueText {
             String inEntry = FieldPath.NODE.with(new FieldPath.Key(key.substring(0, dot))) + key.substring(dot);
             if (leadsInto(map, inEntry) && !(place.isFree() && value.startsWith("{"))) {
                 throw RequestException.unfit(written + ": all that follows " + above
-                        + " is one key; to go on into an entry, write "
+                        + " is one key; to reach a field of an entry, write "
                         + Arguments.quoted(above + inEntry + "=" + shown()));
             }
         }

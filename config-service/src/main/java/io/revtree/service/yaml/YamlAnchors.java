@@ -60,8 +60,8 @@ final class YamlAnchors {
         if (node == null) {
             throw YamlEvents.refused(
                     alias,
-                    "no anchor &" + alias.getAlias() + " ends before this alias; an alias repeats a value",
-                    "no anchor ends before this alias; put a text that begins with * into quotes");
+                    "no anchor &" + alias.getAlias() + " is complete before this alias; define the anchor first",
+                    "no anchor is complete before this alias; put a text that begins with * into quotes");
         }
         YamlEvents.checkDepth(depth + node.depth, alias);
         values += node.values;

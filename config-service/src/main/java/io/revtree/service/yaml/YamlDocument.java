@@ -211,12 +211,12 @@ final class YamlDocument {
             } else if (event instanceof ScalarEvent scalar && !scalar.getValue().isEmpty()) {
                 name = scalar.getValue(); // null is a name too
             } else {
-                throw YamlEvents.refused(event, "a name belongs before the colon");
+                throw YamlEvents.refused(event, "a name is missing before the colon");
             }
             isMerge = YamlTag.isMergeKey(event);
             if (!isMerge && members.has(name)) {
                 throw YamlEvents.refused(
-                        event, "\"" + name + "\" stands twice in one mapping", "this name stands twice in one mapping");
+                        event, "\"" + name + "\" occurs twice in one mapping", "this name occurs twice in one mapping");
             }
             YamlScalar unquoted = new YamlScalar(name);
             if (isText(json) && (unquoted.isNatural() || unquoted.isAmbiguous())) {

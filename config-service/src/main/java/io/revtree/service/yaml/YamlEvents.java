@@ -152,7 +152,7 @@ final class YamlEvents {
                     e);
         } catch (NumberFormatException e) {
             // The parser takes the digits of an escape for an int.
-            String problem = "not YAML: no character has the number of this escape";
+            String problem = "not YAML: this escape is not a valid character";
             throw new InvalidJsonException(position(reader.getMark()), problem, problem, e);
         } catch (YamlEngineException e) {
             String problem = "not YAML: " + UNREADABLE;

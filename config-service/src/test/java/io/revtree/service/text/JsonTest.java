@@ -76,7 +76,7 @@ class JsonTest {
 
     @Test
     void aDuplicateFieldIsRefused() {
-        assertRefused("{\"name\": \"a\",\n \"name\": \"b\"}", "line 2: \"name\" stands twice in one object");
+        assertRefused("{\"name\": \"a\",\n \"name\": \"b\"}", "line 2: \"name\" occurs twice in one object");
     }
 
     @Test

@@ -165,7 +165,7 @@ class YamlFormsTest {
     void aFaultBehindAnEscapeHasItsOwnPositionAndCause() {
         assertRefused("{name: \"\\L\\L\", nam: a}", NETWORK, "line 1, column 21, $.nam");
         assertRefused("name: \"\\L\\q\"", NETWORK, "unknown escape character q", "single quotes");
-        assertRefused("name: \"\\UFFFFFFFF\"", NETWORK, "line 1, column 10: not YAML: no character has");
+        assertRefused("name: \"\\UFFFFFFFF\"", NETWORK, "line 1, column 10: not YAML: this escape is not");
         assertRefused("name: \"\\L", NETWORK, "end of stream");
     }
 

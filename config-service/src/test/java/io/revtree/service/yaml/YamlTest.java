@@ -313,7 +313,7 @@ class YamlTest {
                 Network.getDescriptor(),
                 "line 6, column 26, $.devices[1].ports[0].colour of access.Network: ",
                 "no field colour");
-        assertRefused("name: a\nname: b", Network.getDescriptor(), "line 2, column 1: \"name\" stands twice");
+        assertRefused("name: a\nname: b", Network.getDescriptor(), "line 2, column 1: \"name\" occurs twice");
         assertRefused(
                 "devices:\n\t- id: a", Network.getDescriptor(), "line 2, column 1: not YAML: a tab cannot indent");
         assertRefused("name: a: b", Network.getDescriptor(), "line 1, column 8: not YAML: no value can begin here");
@@ -327,7 +327,7 @@ class YamlTest {
                 Network.getDescriptor(),
                 "line 2, column 8: not YAML: the character U+00A0 does not belong here");
         assertRefused("name: !Ref a", Network.getDescriptor(), "the tag !Ref has no meaning here");
-        assertRefused("[a]: b", Network.getDescriptor(), "a name belongs before the colon");
+        assertRefused("[a]: b", Network.getDescriptor(), "a name is missing before the colon");
         assertRefused("name: \"a\u0001\"", Network.getDescriptor(), "line 1, column 9: not YAML: the character U+0001");
     }
 

@@ -76,7 +76,7 @@ class DeviceController {
         }
     }
 
-    /** Takes back the newest change of a device. Doing it again brings the change back. */
+    /** Undoes the newest change of a device. Doing it again brings the change back. */
     @PostMapping("/devices/{id}/undo")
     void undo(@PathVariable String id) {
         String path = DEVICES.child(id).toString();

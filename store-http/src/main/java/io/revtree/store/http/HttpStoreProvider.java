@@ -74,7 +74,7 @@ public final class HttpStoreProvider implements KvStoreProvider {
             TlsSettings.refuseOptions(url, "write https://");
             if (!Set.of("localhost", "127.0.0.1", "::1").contains(host.host())) {
                 throw new InvalidStoreUrlException(
-                        url + " would send the token over the network for all to read; write https://");
+                        url + " would send the token over the network unencrypted; write https://");
             }
         }
         return new HttpStore(

@@ -26,7 +26,7 @@ final class Backup {
 
     /**
      * Beginnings of the refs that a backup leaves out. A reconciler without its lease is paused, and so does not send an old state to its
-     * devices. Old deadlines would take back commits that were confirmed since.
+     * devices. Old deadlines would roll back commits that were confirmed since.
      */
     private static final List<String> LEFT_OUT = List.of("leases/", "heads/~deadlines", "tags/~deadline/");
 

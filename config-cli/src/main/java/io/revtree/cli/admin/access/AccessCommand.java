@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Check an access file for revtree serve, and explain its decisions.",
             "The patterns are checked against the schema of the tree. With a caller, the command names the rules that"
-                    + " hold for it; with a path too, it explains each right there. It ends with 1 if the file is broken."
+                    + " apply to it; with a path too, it explains each right there. The exit code is 1 if the file is broken."
         },
         footer = {
             "",
@@ -66,10 +66,12 @@ public final class AccessCommand extends ServiceCommand {
     @Option(
             names = "--require",
             paramLabel = "RIGHT",
-            description = "End with 1 unless the caller may read, write, reveal, approve or drive the path.")
+            description = "Exit with 1 unless the caller may read, write, reveal, approve or drive the path.")
     private @Nullable String required;
 
-    @Option(names = "--no-schema", description = "Check without a tree. A pattern can then be wrong and pass.")
+    @Option(
+            names = "--no-schema",
+            description = "Check without a tree. Patterns that do not fit the schema are then not detected.")
     private boolean withoutSchema;
 
     /** Refuses another action at once, before picocli misses the file. */
@@ -140,7 +142,7 @@ public final class AccessCommand extends ServiceCommand {
             throw usage("the rights at a path depend on the schema; leave out --no-schema");
         }
         if (path == null && (required != null || namedBranch() != null)) {
-            throw usage((required != null ? "--require" : "--branch") + " is about a path; add one behind the file");
+            throw usage((required != null ? "--require" : "--branch") + " needs a path; add one after the file");
         }
     }
 
@@ -159,7 +161,7 @@ public final class AccessCommand extends ServiceCommand {
             return RulesReader.read(file, AccessText.read(file).decode(), patterns);
         } catch (BrokenAccessFileException e) {
             e.problems().forEach(terminal()::errorLine);
-            throw new CommandFault("the access file is broken; a server would not take it", e);
+            throw new CommandFault("the access file is broken; a server would refuse it", e);
         }
     }
 
@@ -188,7 +190,7 @@ public final class AccessCommand extends ServiceCommand {
                 .filter(rule -> rule.matches(caller))
                 .map(Rule::line)
                 .toList();
-        print("rules", lines.isEmpty() ? "none holds for this caller" : Decision.named(lines), out);
+        print("rules", lines.isEmpty() ? "none applies to this caller" : Decision.named(lines), out);
     }
 
     private static void print(String subject, String answer, Output out) {

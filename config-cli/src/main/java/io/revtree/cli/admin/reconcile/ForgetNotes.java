@@ -26,14 +26,14 @@ record ForgetNotes(ReconcilerStatus status) {
                     .filter(TargetStatus::isRemoved)
                     .findFirst()
                     .map(gone -> status.name() + " has pending removals, such as that of " + Text.plain(gone.path())
-                            + ". A new reconciler does not make them, so these devices keep their configuration")
+                            + ". A new reconciler will not carry them out, so these devices keep their configuration")
                     .orElse(null);
         }
         return status.name() + (isHalted ? " is halted, and" : status.paused() != null ? " is paused, and" : "")
                 + " has "
                 + Text.count(held, "target", "targets")
                 + " waiting. This deletes its halts, pauses and waves: a new reconciler sends the"
-                + " present values, held ones too, and makes no pending removal. A change of options needs no --forget";
+                + " current values, including held ones, and skips the pending removals. You do not need --forget to change options";
     }
 
     /** Returns the arguments that create it again. */

@@ -49,8 +49,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run a command for each changed node until it succeeds, to bring the tree to devices.",
             "The command is started without a shell, and gets one JSON object on stdin, with the members path, wanted,"
-                    + " applied, removed, certain, attempt, number, commit and reads, and at times tried, moved_to and"
-                    + " moved_from. A removal with moved_to is a renaming, and should wipe nothing. Exit code 0 is a success. After 65,"
+                    + " applied, removed, certain, attempt, number, commit and reads, and sometimes tried, moved_to and"
+                    + " moved_from. A removal with moved_to is a rename, so the command should not clear the device."
+                    + " Exit code 0 is a success. After 65,"
                     + " the node waits for a change or for revtree retry; after other codes, it is tried again. The end"
                     + " of the output of a failed command is shown by revtree status.",
             "Of several processes with the same name, one works and the others stand by. Each runs until Ctrl-C. It"
@@ -113,13 +114,14 @@ public final class ReconcileCommand extends ServiceCommand {
             names = "--read",
             paramLabel = "PATH",
             description =
-                    "Give this node or container to each call, in reads. Its change makes all targets due. Repeatable.")
+                    "Give this node or container to each call, in reads. When it changes, all targets are called again. Repeatable.")
     private List<String> reads = List.of();
 
     @Option(
             names = "--refs",
-            description = "Give each call the nodes that its target refers to, in reads. A change of one makes just the"
-                    + " targets due that refer to it.")
+            description =
+                    "Give each call the nodes that its target refers to, in reads. When one changes, only the targets that"
+                            + " refer to it are called again.")
     private boolean readsReferences;
 
     @Option(
@@ -130,13 +132,12 @@ public final class ReconcileCommand extends ServiceCommand {
 
     @Option(
             names = "--agents",
-            description =
-                    "Store the reconciler and its options for the servers, which hand its calls to revtree agent.")
+            description = "Let the servers run this reconciler, and hand its calls to revtree agent on each host.")
     private boolean hasAgents;
 
     @Option(
             names = "--forget",
-            description = "Delete all records of the reconciler, which must not be running unless it is for agents.")
+            description = "Delete all records of the reconciler, which must be stopped first, unless it is for agents.")
     private boolean forgets;
 
     @Mixin
@@ -215,7 +216,7 @@ public final class ReconcileCommand extends ServiceCommand {
             waves.applyTo(builder, Map.of());
             builder.registerForAgents(reads, readsReferences);
         }
-        note("the servers take up " + name + " on the branch " + branch + " within seconds; start revtree agent " + name
+        note("the servers start " + name + " on the branch " + branch + " within seconds; start revtree agent " + name
                 + " PATH for its targets"
                 + (options.isNative() ? ". With --native, a server before release 0.5 makes no calls" : ""));
     }
@@ -260,7 +261,7 @@ public final class ReconcileCommand extends ServiceCommand {
                             name);
                 }
                 await(reconciler, end);
-                log("stopping; open calls get ten seconds");
+                log("stopping; running calls get ten seconds to finish");
             }
             log("stopped");
         }
@@ -284,8 +285,10 @@ public final class ReconcileCommand extends ServiceCommand {
                 .filter(schema.references()::containsKey)
                 .toList();
         if (readsReferences && !layers.isEmpty()) {
-            note("--refs also reads the layers in " + String.join(", ", layers)
-                    + ", so each change of one calls all its heirs; targets have their inherited values without it");
+            note(
+                    "--refs also reads the layers in " + String.join(", ", layers)
+                            + ", so a change of a layer calls every target that inherits from it;"
+ + " targets get their inherited values without --refs");
         }
     }
 

@@ -40,7 +40,7 @@ public final class ReconcilerOptions {
             names = "--calls-per-second",
             paramLabel = "RATE",
             converter = Rate.class,
-            description = "Start at most so many commands in a second, such as 10 or 0.5.")
+            description = "Start at most this many commands per second, such as 10 or 0.5.")
     private @Nullable Double callsPerSecond;
 
     @Option(names = "--pause-after", paramLabel = "N", description = "Pause when N targets are failing.")
@@ -55,13 +55,14 @@ public final class ReconcilerOptions {
             names = "--identity",
             paramLabel = "FIELD",
             description =
-                    "The field by which the command finds a device. Removing a target whose value another one has is then a move. It is stored; none removes it.")
+                    "The field by which the command finds a device. Removing a target then counts as a move if another target"
+                            + " has the same value. The option is stored; --identity none removes it.")
     private @Nullable String identity;
 
     @Option(
             names = "--native",
-            description =
-                    "Give nodes to the command or the agents as get --native prints them. It is stored, and switching makes all targets due.")
+            description = "Give nodes to the command or the agents as get --native prints them."
+                    + " The option is stored, and switching it calls all targets again.")
     private boolean isNative;
 
     @Option(names = "--no-native", description = "Remove a stored --native.")
@@ -76,7 +77,7 @@ public final class ReconcilerOptions {
     @Option(
             names = "--instance",
             paramLabel = "TEXT",
-            description = "The name of this process in the status; by default its host and its id.")
+            description = "The name of this process in the status; by default its host name and process id.")
     private @Nullable String instance;
 
     @Option(
@@ -105,7 +106,7 @@ public final class ReconcilerOptions {
 
     @Option(
             names = "--excuse-absent",
-            description = "Let confirmations, status --wait and the order of --wave-by leave absent targets out.")
+            description = "Ignore absent targets in confirmations, in status --wait and in the order of --wave-by.")
     private boolean excusesAbsent;
 
     @Nullable
@@ -226,7 +227,7 @@ public final class ReconcilerOptions {
                         : null;
                 if (pauses == null || pauses.first().compareTo(pauses.max()) > 0) {
                     throw new TypeConversionException(
-                            "'" + text + "' is not the first pause and a longest one, such as 1s,5m");
+                            "'" + text + "' does not have the form FIRST,LONGEST, such as 1s,5m");
                 }
                 return pauses;
             }

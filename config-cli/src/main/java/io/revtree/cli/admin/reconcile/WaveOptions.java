@@ -20,14 +20,15 @@ final class WaveOptions {
     @Option(
             names = "--waves",
             paramLabel = "SIZES",
-            description =
-                    "Roll each change out in waves of these cumulative sizes, such as 1,10%%,100%%. The waves and their options are stored for all instances; none removes them.")
+            description = "Roll each change out in waves of these cumulative sizes, such as 1,10%%,100%%."
+                    + " The waves and their options are stored for all instances; --waves none removes them.")
     private @Nullable String sizes;
 
     @Option(
             names = "--wave-by",
             paramLabel = "FIELD",
-            description = "Order the targets by this field, unset last. Two values never share a wave.")
+            description =
+                    "Order the targets by this field, with unset values last. Targets with different values never share a wave.")
     private @Nullable String field;
 
     @Option(
@@ -48,7 +49,8 @@ final class WaveOptions {
             names = "--check",
             paramLabel = "PROGRAM",
             description =
-                    "Run this program after each soak, and halt unless it exits with 0. Its stdin has a line with the path of each member of the wave, and of each target that has passed with their changes.")
+                    "Run this program after each soak, and halt unless it exits with 0."
+                            + " Its stdin has one path a line: the targets of the wave, and those that have already passed with the same changes.")
     private @Nullable String check;
 
     @Option(

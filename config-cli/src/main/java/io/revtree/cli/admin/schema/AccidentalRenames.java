@@ -36,7 +36,7 @@ final class AccidentalRenames {
         search.compare(stored.root(), newer.root());
         if (!search.renames.isEmpty()) {
             throw new CommandFault(
-                    "the new schema numbers its fields anew, so stored values would move from "
+                    "the new schema renumbers its fields, so stored values would move from "
                             + some(search.renames)
                             + ". For new files, use revtree import --extend or infer --extend. To rename a field, change its name in the text that revtree schema prints");
         }

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
         description = {
             "Create an empty tree with a schema.",
             "The command prints the id of the tree's first commit.",
-            "The store keeps the schema: no other command needs it. All messages in the files can stand in an Any. Fields are made children by annotations of revtree/options.proto, or by --child."
+            "The store keeps the schema, so no other command needs the files. An Any can hold any message of the files."
+                    + " Fields are made children by annotations of revtree/options.proto, or by --child."
         },
         footer = {
             "",
@@ -46,7 +47,7 @@ public final class InitCommand extends StoreCommand {
             arity = "1..*",
             paramLabel = "FILE",
             description =
-                    "Files: .proto sources, or a FileDescriptorSet by any other name. Their order does not matter.")
+                    "The schema's files: .proto sources, or a FileDescriptorSet under any other ending. Their order does not matter.")
     private List<Path> files = List.of();
 
     @Option(
@@ -60,14 +61,15 @@ public final class InitCommand extends StoreCommand {
             names = "--child",
             paramLabel = "FIELD[=KEY]",
             description =
-                    "Also a child: pkg.Message.field=key, with commas between several keys; without a key a single"
-                            + " child or a list.")
+                    "Make a field a child: pkg.Message.field=key, with commas between several keys. Without a key, it is a"
+                            + " single child or a list.")
     private List<String> children = List.of();
 
     @Option(
             names = "--include",
             paramLabel = "DIR",
-            description = "Where .proto files import from; by default the folder of each.")
+            description =
+                    "The folder in which imports of .proto files are searched; by default the folder of each file.")
     private List<Path> includes = List.of();
 
     @Option(
@@ -79,13 +81,13 @@ public final class InitCommand extends StoreCommand {
     @Option(
             names = "--compress",
             description =
-                    "Compress objects with zstd, each where that makes it smaller. Can be changed by revtree compress.")
+                    "Compress each object with zstd if that makes it smaller. Can be changed by revtree compress.")
     private boolean compress;
 
     @Option(
             names = "--format-version",
             paramLabel = "N",
-            description = "1 for a tree that programs of releases 0.1 and 0.2 must open too; it has no index of history"
+            description = "Give 1 if releases 0.1 and 0.2 must open the tree too; it then has no index of history"
                     + " until revtree upgrade. The default is 2.")
     private int formatVersion = 2;
 

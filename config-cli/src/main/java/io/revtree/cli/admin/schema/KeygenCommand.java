@@ -35,7 +35,7 @@ public final class KeygenCommand extends Subcommand {
         out.line(publicKey);
         out.flush();
         note(name + " has the private key " + Keyring.idOf(publicKey)
-                + ". Back it up, apart from the store and outside Git: a lost key loses the secrets");
+                + ". Back it up separately from the store, and outside Git: without the key, the secrets are lost");
         note("give the public key to a tree with --seal-with " + Arguments.quoted(file.toString())
                 + " of init or schema");
     }

@@ -16,7 +16,7 @@ final class LayerOptions {
             paramLabel = "TYPE=LAYERS",
             description =
                     "Let nodes inherit the values of their layers, weakest first: pkg.Host=/defaults,role,groups,.. names a node,"
-                            + " two fields with refers_to, and the node above. Empty LAYERS end it.")
+                            + " two fields with refers_to, and the parent node. An empty list of LAYERS ends the inheritance.")
     private List<String> inherits = List.of();
 
     @Option(

@@ -164,7 +164,7 @@ public final class MigrateCommand extends ServiceCommand {
             return "Nothing else stops the migration, and --propose works already";
         }
         return violations.stream().anyMatch(violation -> violation.rule().equals("migration"))
-                ? "Mend the data first, or give the new values with --map FIELD:OLD=NEW"
+                ? "Fix the data first, or give the new values with --map FIELD:OLD=NEW"
                 : "Mend the data first, or give --keep-violations";
     }
 }

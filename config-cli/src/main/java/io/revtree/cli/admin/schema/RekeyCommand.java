@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
         description = {
             "Add a new key to the key file, and seal the secrets of the branch with it.",
             "All secrets change in one commit.",
-            "The file keeps the older keys, which history needs. If the branch does not have the file's newest key yet, it"
-                    + " gets that one, and the file stays as it is."
+            "The file keeps the older keys, which history needs. If the branch does not use the file's newest key yet, it"
+                    + " switches to that key, and no new one is added."
         },
         footer = {
             "",

@@ -52,13 +52,14 @@ final class SchemaChangeOptions {
     @Option(
             names = "--child",
             paramLabel = "FIELD[=KEY]",
-            description = "Also a child, as for init. Children of the older version stay children.")
+            description = "Make a field a child, as for init. Children of the older version stay children.")
     private List<String> children = List.of();
 
     @Option(
             names = "--include",
             paramLabel = "DIR",
-            description = "Where .proto files import from; by default the folder of each.")
+            description =
+                    "The folder in which imports of .proto files are searched; by default the folder of each file.")
     private List<Path> includes = List.of();
 
     @Option(names = "--dry-run", description = "Only print what the newer version changes, and the id of that change.")

@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
         name = "schema",
         description = {
             "Print the schema of the tree as .proto text, or give the branch a newer version.",
-            "A newer version has all that the older one has, under any names; migrate removes and converts fields. Each change is printed as a line, and then the commit's id."
+            "A newer version must keep everything of the older one, though it may rename it;"
+                    + " use migrate to remove or convert fields. Each change is printed as a line, and then the commit's id."
         },
         footer = {
             "",
@@ -128,9 +129,9 @@ public final class SchemaCommand extends ServiceCommand {
         boolean prints = printsProtos || output != null || folder != null || jsonSchema != null;
         if ((files.isEmpty() && change.needsFiles()) || (changes() ? prints : change.needsCommit())) {
             throw usage(
-                    "--schema takes a newer version, with --child, --include, --expect and --dry-run;"
-                            + " the options for merges, rules and secrets change the schema with or without it;"
-                            + " otherwise the schema is printed, by NAME, --all, --output, --dir, --descriptor-set and --json-schema");
+                    "these options do not go together. To change the schema, give"
+                            + " --schema or the options for merges, rules and secrets, and as needed --child, --include, --expect"
+                            + " and --dry-run. To print it, use only NAME, --all, --output, --dir, --descriptor-set and --json-schema");
         }
         if (jsonSchema != null
                 && (printsProtos || withService || (folder != null && (output != null || !jsonSchema.isEmpty())))) {

@@ -73,7 +73,7 @@ public final class SecretCheck {
         Tree now = after.in(secrets.context(), stored);
         // Another schema can make any value a secret, also by a new type for an Any.
         replaced = schemaBefore == secrets.schema() ? secrets.changes(was, now) : withUnchanged(was, now);
-        if (!sealing.admitsRetiredKeys()) { // nothing stops a commit that takes another one back
+        if (!sealing.admitsRetiredKeys()) { // nothing stops a commit that rolls another one back
             UnquotedSecretCheck unquoted = new UnquotedSecretCheck(secrets, replaced, sealing.sources());
             if (leniency == Leniency.NONE) {
                 unquoted.refuseNewOrNewlyMarked();

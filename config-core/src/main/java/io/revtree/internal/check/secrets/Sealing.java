@@ -74,7 +74,7 @@ public final class Sealing {
         return keys;
     }
 
-    /** Lets the commit bring back texts of retired keys, because it takes another commit back. */
+    /** Lets the commit bring back texts of retired keys, because it rolls another commit back. */
     public void admitRetiredKeys() {
         admitsRetiredKeys = true;
     }

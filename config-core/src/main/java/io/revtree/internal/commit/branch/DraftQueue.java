@@ -140,7 +140,7 @@ final class DraftQueue {
         return queued;
     }
 
-    /** Takes back the right to build a draft; returns false if the commit had lost it before. */
+    /** Revokes the right to build a draft; returns false if the commit had lost it before. */
     boolean endDraft(PendingCommit pending) {
         if (drafting != pending) {
             return false;

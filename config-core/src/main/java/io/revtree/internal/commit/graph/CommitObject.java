@@ -69,7 +69,7 @@ public record CommitObject(
     /** First half of the transaction of each upgrade of the schema: "~upgrade" in ASCII. */
     private static final long UPGRADE_MARK = 0x7e75706772616465L;
 
-    /** First half of the transaction of each commit that takes an unconfirmed one back: "~takebak" in ASCII. */
+    /** First half of the transaction of each commit that rolls an unconfirmed one back: "~takebak" in ASCII. */
     private static final long ROLLBACK_MARK = 0x7e74616b6562616bL;
 
     /** Random bits of such a transaction, below the sequence of the commit that is rolled back. */

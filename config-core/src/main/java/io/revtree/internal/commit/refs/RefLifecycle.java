@@ -427,7 +427,7 @@ public final class RefLifecycle {
 
     private static PrunedRevisionException dropped(CommitObject commit) {
         return new PrunedRevisionException("commit " + commit.id()
-                + " was dropped by a prune: it is in its grace, or behind a commit that was brought back, so its common"
+                + " was dropped by a prune: it is in its grace period, or behind a commit that was brought back, so its common"
                 + " ancestors with other commits are not known; restore the wanted parts of it");
     }
 

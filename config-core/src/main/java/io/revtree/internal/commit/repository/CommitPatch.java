@@ -46,7 +46,7 @@ public final class CommitPatch {
         }
         if (repository.schemas().bringsMigration(parent.schema(), commit.schema())) {
             throw new SchemaMismatchException("commit " + commit.id()
-                    + " has brought a migration, which is neither reverted nor cherry-picked; merge it, or change the schema"
+                    + " contains a migration, which cannot be reverted or cherry-picked; merge it, or change the schema"
                     + " again. Another migration leads back, and a removed field can return with a new number");
         }
         return new CommitPatch(

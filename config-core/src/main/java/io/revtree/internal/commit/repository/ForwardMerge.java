@@ -168,7 +168,7 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                 throw new SchemaMismatchException(
                         edit.place() + " " + edit.value().path()
                                 + ": the older side has set this removed member of the oneof " + oneof.getName()
-                                + ", and so has cleared the others; take that edit back on its branch, or decide for it and set the"
+                                + ", and so has cleared the others; undo that edit on its branch, or decide for it and set the"
                                 + " oneof afterwards");
             }
         }

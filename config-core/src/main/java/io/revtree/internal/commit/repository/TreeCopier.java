@@ -54,7 +54,7 @@ import java.util.stream.Stream;
  * is set before each batch is written, and the second copy begins by writing that batch again. The refs follow after
  * the last object, with {@code meta} at the very end: until then, the target counts as holding no tree.
  *
- * <p>Side branches are copied too, unless they are damaged. Deadlines are left out, because a restored copy would take back commits
+ * <p>Side branches are copied too, unless they are damaged. Deadlines are left out, because a restored copy would roll back commits
  * that were confirmed long ago; the waiting commits get {@link UnconfirmedTags} instead.
  *
  * <p>Commits are copied oldest first, so the walk is only as deep as a tree, and the new objects of many commits are read

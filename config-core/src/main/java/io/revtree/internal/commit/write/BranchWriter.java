@@ -148,7 +148,7 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
                 repository, branch, keys, message -> infos.apply(message).in(CommitObject.upgradeTransaction()));
     }
 
-    /** Returns this writer for commits that take another one back. */
+    /** Returns this writer for commits that roll another one back. */
     BranchWriter takingBack() {
         return new BranchWriter(repository, branch, keys, message -> {
             CommitInfo info = infos.apply(message);

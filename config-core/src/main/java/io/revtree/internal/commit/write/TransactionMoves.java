@@ -64,7 +64,8 @@ public final class TransactionMoves {
                 throw new DeadlineException(
                         FaultKind.CONFLICT,
                         from + " cannot be moved while commit " + waiting.id()
-                                + " waits for a confirmation, because that commit has changed what would move; confirm it or take it back first");
+                                + " waits for a confirmation, because that commit has changed what would move;"
+                                + " confirm it or roll it back first");
             }
         }
     }

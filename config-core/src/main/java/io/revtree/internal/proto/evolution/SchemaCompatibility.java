@@ -57,7 +57,7 @@ public final class SchemaCompatibility {
         older.migrations().carried(older.types, schema.types).checkUnusedIn(schema.types);
         if (!schema.extendsOrEquals(older)) {
             throw new SchemaMismatchException("the new schema lacks fields or enum values of the stored schema: "
-                    + schema.lacks(older) + "; put them back with the same numbers" + remedy.get());
+                    + schema.lacks(older) + "; add them again with the same numbers" + remedy.get());
         }
         if (schema.hasSecrets() || older.hasSecrets()) {
             SecretComparison.checkUpgrade(older, CombinedSchemas.upgraded(older, schema));

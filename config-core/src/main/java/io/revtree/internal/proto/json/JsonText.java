@@ -55,7 +55,7 @@ final class JsonText implements JsonSource {
         return new JsonText(text, true, name, itemsMax);
     }
 
-    /** Parses the text. A member that stands twice is refused. */
+    /** Parses the text. A member that occurs twice is refused. */
     @Override
     public JsonElement parse() {
         JsonReader reader = reader();
@@ -105,7 +105,7 @@ final class JsonText implements JsonSource {
             int size = object.size();
             object.add(name, element(reader, depth + 1));
             if (object.size() == size) {
-                throw new InvalidJsonException(line(reader), "\"" + name + "\" stands twice in one object");
+                throw new InvalidJsonException(line(reader), "\"" + name + "\" occurs twice in one object");
             }
         }
         reader.endObject();

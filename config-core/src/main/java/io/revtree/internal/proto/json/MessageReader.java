@@ -232,7 +232,8 @@ final class MessageReader {
             OneofDescriptor oneof = field.getContainingOneof();
             FieldDescriptor other = oneof == null ? null : message.getOneofFieldDescriptor(oneof);
             if (other != null) {
-                throw new UnfitJsonException("stands beside " + other.getName() + "; only one of the two can be set");
+                throw new UnfitJsonException(
+                        "is set together with " + other.getName() + "; only one of the two can be set");
             }
             message.setField(field, value(field, json, message));
         }

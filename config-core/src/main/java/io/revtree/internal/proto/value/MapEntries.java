@@ -107,7 +107,7 @@ final class MapEntries extends Parts {
         Object value = FieldValues.keyOf(map, KeyKind.unsignedSpelling(keyField, key));
         if (value == null) {
             throw whole.refusal("has keys of type " + keyField.getType().name().toLowerCase(Locale.ROOT) + ", and "
-                    + key + " is not one; to go on into an entry, write its key in brackets");
+                    + key + " is not one; to reach a field of an entry, write its key in brackets");
         }
         return value;
     }

@@ -158,7 +158,7 @@ public final class EffectiveNode {
     /** Returns the fault of the node's layers, with the remedy; null if they have none. */
     public @Nullable String problem() {
         if (!chain.circle.isEmpty()) {
-            return "inherits from itself, in the circle " + place + " > "
+            return "inherits from itself, in the cycle " + place + " > "
                     + chain.circle.stream().map(LazyPath::toString).collect(Collectors.joining(" > "))
                     + "; remove one of these layers";
         } else if (chain.layers.size() > LayerChain.LAYERS_MAX) {

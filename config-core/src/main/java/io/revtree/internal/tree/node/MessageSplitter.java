@@ -59,7 +59,7 @@ public final class MessageSplitter {
             ChildField child = type.child(split.children().get(0).number());
             throw new TypeMismatchException(
                     at.toString(),
-                    "the message carries children" + (child == null ? "" : " in '" + child.name() + "'")
+                    "the message contains children" + (child == null ? "" : " in '" + child.name() + "'")
                             + ", but only the node's own fields are changed here; change children at their own paths");
         }
         return bounded(split.own(), at);
@@ -84,7 +84,7 @@ public final class MessageSplitter {
         if (unknown != null && isForWrite) {
             throw new TypeMismatchException(
                     at.toString(),
-                    "the message carries children in field " + unknown
+                    "the message contains children in field " + unknown
                             + ", which the tree's schema has and this program's lacks;"
                             + " write it by a program whose schema has them");
         }
@@ -284,9 +284,9 @@ public final class MessageSplitter {
                 throw new DuplicateKeyException(
                         at.with(field.key().format(key)).toString(),
                         key.equals(field.key().keyOf(new byte[0], at.toString()))
-                                ? "stands twice in the message, because two children lack their key; give each child its own "
+                                ? "occurs twice in the message, because two children lack their key; give each child its own "
                                         + names
-                                : "stands twice in the message; give each key once");
+                                : "occurs twice in the message; give each key once");
             }
         }
         return byKey;

@@ -92,7 +92,7 @@ public final class ResolvedPath {
         if (key == null) {
             throw new InvalidPathException(
                     path.toString(),
-                    "'" + segment + "' is not a key of " + field.name() + "; expected is "
+                    "'" + segment + "' is not a key of " + field.name() + "; expected "
                             + field.key().expected());
         }
         return key;

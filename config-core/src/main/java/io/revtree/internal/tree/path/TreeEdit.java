@@ -172,7 +172,7 @@ final class TreeEdit {
             if (existing == null && field.form() == ChildField.Form.LISTED && key.position() != container.size()) {
                 throw new NodeNotFoundException(
                         route.path().toString(),
-                        "is behind the end of a container of " + container.size() + "; add appends to it");
+                        "is past the end of a container of " + container.size() + "; add appends to it");
             }
             Node child = splitter.node(field.type(), message, existing, route.path());
             checkKey(child.own());

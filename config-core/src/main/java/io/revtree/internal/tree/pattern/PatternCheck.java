@@ -120,7 +120,7 @@ public final class PatternCheck {
         }
         for (State reached : farthest) {
             if (reached.container != null) {
-                return fault("'" + wanted + "' is not a key of " + reached.container.name() + "; expected is "
+                return fault("'" + wanted + "' is not a key of " + reached.container.name() + "; expected "
                         + reached.container.key().expected());
             }
             if (reached.type.descriptor().findFieldByName(wanted) != null) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repair of Revtree's own records without another store. A side branch whose newest state is sound begins again with that state. Any
- * other damaged one is deleted: an older state would take back confirmed commits, and reopen rejected proposals.
+ * other damaged one is deleted: an older state would roll back confirmed commits, and reopen rejected proposals.
  *
  * <p>Others may use the store meanwhile. A ref is only changed from the value that was checked, whose objects no collection can have
  * deleted. For one thread.

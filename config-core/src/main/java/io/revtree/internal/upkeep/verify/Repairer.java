@@ -188,7 +188,7 @@ final class Repairer {
 
     /**
      * Deletes a ref of deadlines that cannot be read, and with their branch also their tags. The other store cannot help: its deadlines
-     * would take back commits that were confirmed since.
+     * would roll back commits that were confirmed since.
      */
     void dropDeadlines(String name) {
         RefWriter refs = new RefWriter(damaged);

@@ -31,15 +31,16 @@ final class BaseSearch {
     private static final String NEVER =
             "the folder was never applied to this branch, and the tree keeps no commit from which it was exported";
     private static final String UNCOVERED =
-            "the patterns of the folder did not cover them before, or another folder has the same name and needs its own";
+            "the patterns of the folder did not cover them before, or another folder has the same name and must be renamed";
     private static final String PRUNED =
-            "the commit from which the folder was exported was pruned, or is not of this tree";
-    private static final String OVERTAKEN = "files of another export were applied, or an apply was taken back, since"
-            + " these were exported (update the checkout; to go back to older files, remove commit from revtree.yaml)";
+            "the commit from which the folder was exported was pruned, or belongs to another tree";
+    private static final String OVERTAKEN =
+            "after these files were exported, files of another export were applied, or an"
+                    + " apply was rolled back (update the checkout; to go back to older files, remove commit from revtree.yaml)";
     private static final String RENAMED =
             "files of the same export were applied under another name (restore it in revtree.yaml)";
     private static final String FORGOTTEN = "the last apply of the folder was forgotten";
-    private static final String ROLLED_BACK = "an apply was taken back, and the base before it is not known";
+    private static final String ROLLED_BACK = "an apply was rolled back, and the base before it is not known";
 
     /**
      * The result of a search.

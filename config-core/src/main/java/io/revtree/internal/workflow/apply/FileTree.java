@@ -68,7 +68,8 @@ record FileTree(Tree tree, Coverage coverage, Set<String> usedPatterns) {
                             + "); add a pattern, or remove the file");
         }
         var unused = coverage.content(path, message, misplaced -> {
-            throw unfit(misplaced, "stands in the file of " + path + ", but has a pattern; give it a file of its own");
+            throw unfit(
+                    misplaced, "is inside the file of " + path + ", but matches a pattern; give it a file of its own");
         });
         return new File(path, steps, pattern, message);
     }

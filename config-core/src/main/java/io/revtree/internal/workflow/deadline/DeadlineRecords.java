@@ -125,7 +125,7 @@ final class DeadlineRecords {
             if (table.find(entry) == null
                     && table.all().filter(each -> !hasEnded(each)).count() >= OPEN_MAX) {
                 throw new LimitExceededException(
-                        "/", OPEN_MAX + " commits wait for a confirmation; confirm some of them, or take them back");
+                        "/", OPEN_MAX + " commits wait for a confirmation; confirm some of them, or roll them back");
             }
             return table.put(entry);
         });

@@ -114,7 +114,7 @@ final class DeadlineRequests implements Confirmations {
     public DeadlineStatus extend(@Nullable String revision, Duration more) {
         if (more.isNegative() || more.isZero()) {
             throw new IllegalArgumentException(
-                    "a deadline is extended by a positive time, not by " + Deadline.text(more));
+                    "a deadline can only be extended by a positive time, not by " + Deadline.text(more));
         }
         Entry entry = find(revision);
         if (entry.getState() != State.WAITING) {
@@ -126,7 +126,7 @@ final class DeadlineRequests implements Confirmations {
             throw new DeadlineException(
                     FaultKind.CONFLICT,
                     "commit " + id(entry) + " can wait for at most " + Deadline.text(Deadline.LONGEST)
-                            + "; confirm it or take it back");
+                            + "; confirm it or roll it back");
         }
         Entry extended = present(
                 entry, settler.extend(entry, from + Math.min(longest - from, TimeUnit.MICROSECONDS.convert(more))));
@@ -149,7 +149,7 @@ final class DeadlineRequests implements Confirmations {
             }
         }
         if (decided.getState() != State.TAKEN_BACK) {
-            throw lost(decided, "taken back", "; revert it instead");
+            throw lost(decided, "rolled back", "; revert it instead");
         }
         return finish(decided);
     }
@@ -300,9 +300,9 @@ final class DeadlineRequests implements Confirmations {
     private DeadlineException lost(Entry entry, String wanted, String remedyIfItStays) {
         String happened = switch (entry.getState()) {
             case TAKEN_BACK ->
-                "it was taken back by commit " + RecordIds.id(entry.getResult()) + " (" + reason(entry)
+                "it was rolled back by commit " + RecordIds.id(entry.getResult()) + " (" + reason(entry)
                         + "); make the change again";
-            case TAKING_BACK -> "it is being taken back (" + reason(entry) + ")";
+            case TAKING_BACK -> "it is being rolled back (" + reason(entry) + ")";
             default -> "it stays (" + reason(entry) + ")" + remedyIfItStays;
         };
         return new DeadlineException(
@@ -312,7 +312,7 @@ final class DeadlineRequests implements Confirmations {
     private DeadlineStatus status(Entry entry) {
         if (entry.getState() == State.UNRECOGNIZED) {
             throw new DeadlineException(
-                    FaultKind.CONFLICT, "a newer program has decided on commit " + id(entry) + "; use that one");
+                    FaultKind.CONFLICT, "a newer release has decided on commit " + id(entry) + "; use that release");
         }
         return new DeadlineStatus(
                 id(entry),
@@ -336,7 +336,7 @@ final class DeadlineRequests implements Confirmations {
                 isOverdue && entry.getProblem().isEmpty() ? repository.writeProblem() : orNull(entry.getProblem());
         return problem == null || visible.visible() == NodeSet.ALL
                 ? problem
-                : "the decision cannot be carried out; an admin sees why";
+                : "the decision cannot be carried out; an admin can see why";
     }
 
     private String reason(Entry entry) {

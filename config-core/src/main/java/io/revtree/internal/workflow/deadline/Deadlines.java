@@ -79,7 +79,7 @@ public final class Deadlines implements Workflow {
             throw new DeadlineException(
                     FaultKind.CONFLICT,
                     "commit " + waiting.get(0).id() + " on branch '" + branch.name()
-                            + "' is not confirmed, and could not be taken back after a migration; confirm it or take it back first");
+                            + "' is not confirmed, and could not be rolled back after a migration; confirm it or roll it back first");
         }
     }
 

@@ -31,7 +31,7 @@ final class Endings {
         }
         CommitId commit = new CommitId(RecordIds.id(ended.getCommit()));
         if (ended.getState() == Entry.State.TAKEN_BACK) {
-            LOG.info("Commit {} on branch {} was taken back: {}", commit, ended.getBranch(), ended.getReason());
+            LOG.info("Commit {} on branch {} was rolled back: {}", commit, ended.getBranch(), ended.getReason());
         }
         observer.deadlineEnded(ended.getBranch(), commit, ended.getState() == Entry.State.CONFIRMED);
     }

@@ -224,7 +224,8 @@ final class Keeper {
                     .filter(entry -> DeadlineRecords.isUndecided(entry)
                             && (hasKeptAll || adopted.contains(entry.getTransaction())))
                     .forEach(entry -> LOG.warn(
-                            "This process stops while commit {} on branch {} waits for a confirmation; only a running server or reconciler, or revtree unconfirmed, takes it back",
+                            "This process stops while commit {} on branch {} waits for a confirmation;"
+                                    + " only a running server or reconciler, or revtree unconfirmed, rolls it back",
                             RecordIds.id(entry.getCommit()),
                             entry.getBranch()));
         }

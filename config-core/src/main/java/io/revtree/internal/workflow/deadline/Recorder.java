@@ -120,7 +120,7 @@ final class Recorder implements DeadlineGuard {
             throw new DeadlineException(
                     FaultKind.INVALID,
                     "this commit changes the schema of branch '" + branch.name()
-                            + "', which cannot be taken back; change the schema first, without a deadline");
+                            + "', which cannot be rolled back; change the schema first, without a deadline");
         }
         CommitObject merged = update.secondParent();
         if (merged == null) {
@@ -140,7 +140,7 @@ final class Recorder implements DeadlineGuard {
             throw new DeadlineException(
                     FaultKind.CONFLICT,
                     "commit " + waiting.get(0).id()
-                            + " has merged a part of this, and is not confirmed; confirm it or take it back first");
+                            + " has merged a part of this, and is not confirmed; confirm it or roll it back first");
         }
     }
 

@@ -80,7 +80,7 @@ record ResealingWrite(
         return new DeadlineException(
                 FaultKind.CONFLICT,
                 "commit " + waiting.id() + " on branch '" + branch.name()
-                        + "' is not confirmed, and its rollback would keep secrets that this write may only seal anew;"
+                        + "' is not confirmed, and its rollback would keep secrets that this write may merely have resealed;"
                         + " confirm it or roll it back first, or " + otherWay + " on this branch itself");
     }
 

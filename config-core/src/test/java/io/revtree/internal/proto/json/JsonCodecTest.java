@@ -357,13 +357,13 @@ class JsonCodecTest {
         assertRefused(
                 Everything.getDefaultInstance(),
                 "{\"nested\":\n{\"a_string\": \"a\", \"a_string\": \"b\"}}",
-                "line 2: \"a_string\" stands twice");
+                "line 2: \"a_string\" occurs twice");
     }
 
     @Test
     void aKeyThatStandsTwiceInAMapOrInFreeJsonIsRefused() {
         Everything every = Everything.getDefaultInstance();
-        assertRefused(every, "{\"labels\": {\"a\": \"x\",\n\"a\": \"y\"}}", "line 2: \"a\" stands twice");
+        assertRefused(every, "{\"labels\": {\"a\": \"x\",\n\"a\": \"y\"}}", "line 2: \"a\" occurs twice");
         for (String one : List.of("1.0", "01", "+1", "1e0")) {
             assertRefused(
                     every,
@@ -372,8 +372,8 @@ class JsonCodecTest {
                     "is the same key as \"1\"; give each key once");
         }
         WellKnown known = WellKnown.getDefaultInstance();
-        assertRefused(known, "{\"struct\": {\"a\": 1, \"a\": 2}}", "\"a\" stands twice");
-        assertRefused(known, "{\"value\": [{\"b\": {\"a\": 1, \"a\": 2}}]}", "\"a\" stands twice");
+        assertRefused(known, "{\"struct\": {\"a\": 1, \"a\": 2}}", "\"a\" occurs twice");
+        assertRefused(known, "{\"value\": [{\"b\": {\"a\": 1, \"a\": 2}}]}", "\"a\" occurs twice");
     }
 
     @Test

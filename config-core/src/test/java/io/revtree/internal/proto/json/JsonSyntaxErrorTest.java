@@ -104,7 +104,7 @@ class JsonSyntaxErrorTest {
             } catch (InvalidJsonException e) {
                 assertThat(e.getMessage())
                         .as("seed %d: %s", seed, text)
-                        .matches("(?s)line 1(, |: ).+(: .+| stands twice in one object)");
+                        .matches("(?s)line 1(, |: ).+(: .+| occurs twice in one object)");
             }
         }
     }

@@ -58,7 +58,7 @@ class MergePatchTest {
         assertPatched("{'text':'a'}", "{'boxed':null}", "{'text':'a'}");
         assertPatched("{'free':{'a':1}}", "{'free':{'b':2}}", "{'free':{'a':1,'b':2}}");
         assertPatched("{'any':{" + KNOWN + ",'text':'a'}}", "{'any':{'free':1}}", "{'any':{" + KNOWN + ",'free':1}}");
-        assertRefused("{'text':'a'}", "{'boxed':'b','text':'c'}", "$.text", "stands beside boxed");
+        assertRefused("{'text':'a'}", "{'boxed':'b','text':'c'}", "$.text", "is set together with boxed");
     }
 
     @Test

@@ -73,7 +73,7 @@ class UncertainBasesTest extends Applying {
 
         other.confirmations().rollback(waiting(EXACT, MergeChoice.LEAVE));
 
-        assertRefused(folder(), A, "taken back", "--exact");
+        assertRefused(folder(), A, "rolled back", "--exact");
         apply(EXACT);
         edit(A, 3);
         assertThat(plan()).containsExactly("UPDATE " + A);

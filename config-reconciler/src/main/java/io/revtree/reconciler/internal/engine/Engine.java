@@ -274,7 +274,7 @@ public final class Engine {
         try {
             hints = hints == null ? ledger.onChange(this::wake) : hints;
         } catch (RuntimeException e) {
-            LOG.debug("Reconciler {} gets no hints of the store, and polls it", ledger.name(), e);
+            LOG.debug("Reconciler {} gets no change notifications from the store, and polls it", ledger.name(), e);
         }
     }
 

@@ -50,7 +50,7 @@ export function choices({conflicts, lists, stories}, names, chosen, choose) {
     html`<li class="conflict ${isRun(conflict) ? 'run' : ''}">
       <div role="radiogroup" aria-label="${conflict.path} ${conflict.field}">
         <div class="place"><bdi>${conflict.path}</bdi> ${fieldName(conflict)}</div>
-        ${conflict.reverted ? html`<p class="base">When undoing commit ${places.revision(conflict.reverted)}</p>` : nothing}
+        ${conflict.reverted ? html`<p class="base">When reverting commit ${places.revision(conflict.reverted)}</p>` : nothing}
         ${base(conflict)}
         <div class="options">${SIDES.map((side) => option(conflict, side))}</div>
       </div>

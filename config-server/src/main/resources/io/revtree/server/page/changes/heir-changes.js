@@ -18,22 +18,22 @@ export function heirChanges({heirs}) {
     return card(change, groups.length, {
       isLinked: false,
       addition:
-        size > 1 ? html`<b>and ${number(size - 1)} more: the same change in ${some(size, 'heir')}</b>` : nothing,
+        size > 1 ? html`<b>and ${number(size - 1)} more: the same change in ${some(size, 'node')}</b>` : nothing,
       footer:
         size > 1
           ? html`<details>
-              <summary>The other heirs</summary>
+              <summary>The other nodes</summary>
               ${others}
             </details>`
           : nothing,
     });
   };
   return html`<div class="heir-changes">
-    <h2>Effective changes${count ? ` of ${some(count, 'heir')}` : ''}</h2>
-    ${partial ? html`<p class="effect">Heirs that you may not read with their layers are left out, and may change too.</p>` : nothing}
+    <h2>Effective changes${count ? ` of ${some(count, 'node')}` : ''}</h2>
+    ${partial ? html`<p class="effect">Nodes that you cannot fully read are not listed, and may change too.</p>` : nothing}
     <ol class="changes">
       ${groups.map(groupCard)}
     </ol>
-    ${unlisted ? html`<p class="note">… and ${some(unlisted, 'heir')} with other changes.</p>` : nothing}
+    ${unlisted ? html`<p class="note">… and ${some(unlisted, 'node')} with other changes.</p>` : nothing}
   </div>`;
 }

@@ -266,7 +266,11 @@ export async function login(token) {
     throw new Problem(401, 'This token is not known. Ask an administrator for a new one.');
   jsonOf(exchanged);
   const caller = await callerIfAny();
-  if (!caller) throw new Problem(401, 'The token is right, but the session did not hold. Allow cookies for this site.');
+  if (!caller)
+    throw new Problem(
+      401,
+      'The token is valid, but the browser did not keep the session. Allow cookies for this site.',
+    );
   return caller;
 }
 

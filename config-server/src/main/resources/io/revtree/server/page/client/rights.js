@@ -107,7 +107,7 @@ export async function rightsAtEach(page, paths, branch = page.branch) {
 }
 
 /**
- * Returns whether the user may write the places of all changes, as undoing them requires.
+ * Returns whether the user may write the places of all changes, as reverting them requires.
  * @param {Page} page
  * @param {{path: string}[]} changes
  */

@@ -122,9 +122,9 @@ export function putBack(page, seen, values, field, earlier) {
   const {path, fields} = seen.place;
   const together = field.oneof ? fields.filter((one) => one.oneof === field.oneof) : [field];
   return edit(page, seen, values, Object.fromEntries(together.map(({name}) => [name, earlier[name]])), {
-    title: `Put ${field.name} back`,
-    action: 'Put back',
-    message: `Put ${field.name} of ${path} back`,
+    title: `Undo the change of ${field.name}`,
+    action: 'Undo',
+    message: `Undo the change of ${field.name} in ${path}`,
   });
 }
 
@@ -155,7 +155,7 @@ export function inheritAgain(page, seen, values, steps) {
 export const restore = (page, seen, rev, title) =>
   page.preview({
     title,
-    action: 'Put back',
+    action: 'Restore',
     message: `Restore ${seen.place.path}`,
     seen,
     sides: SIDES,

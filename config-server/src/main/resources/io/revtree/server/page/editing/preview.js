@@ -20,7 +20,7 @@ import {track} from '../workflows/deadlines.js';
 import {hrefOf, titleOf} from '../workflows/proposals.js';
 import {passageChoice} from '../workflows/protection.js';
 
-const OVERTAKEN = 'Somebody changed this in the meantime. Above is what would change now.';
+const OVERTAKEN = 'Somebody changed this in the meantime. The preview above is up to date.';
 const NEWLY_PROTECTED = 'Nothing was committed, because this path has become protected. You can propose the change.';
 const MESSAGE_MAX = 200;
 
@@ -175,7 +175,7 @@ export async function preview(page, change) {
   const ignoreBox = () =>
     html`<label class="ignore">
       <input type="checkbox" name="ignore_rules" .checked=${ignoresRules} @change=${consent} />
-      Commit in spite of the tree’s rules
+      Commit despite the tree’s rules
     </label>`;
 
   const view = () => {
@@ -196,7 +196,7 @@ export async function preview(page, change) {
                   <h2>The change</h2>`
               : nothing
           }
-          ${result ? planOf(result, change.isBulk) : html`<p class="empty panel">Choose above, and see it here.</p>`}
+          ${result ? planOf(result, change.isBulk) : html`<p class="empty panel">Choose the values above to see the change here.</p>`}
           ${result ? heirChanges(result) : nothing}
         </div>
         <div class="decision">

@@ -1,4 +1,4 @@
-// Putting one part of a nested value back. Elements may have come, gone or moved since, so the part is followed through the
+// Undoing one part of a nested value. Elements may have come, gone or moved since, so the part is followed through the
 // difference between the two states, and nothing else changes.
 import {html, nothing} from '../lit/lit-html.js';
 import {isComposite} from '../data/outline.js';
@@ -14,10 +14,10 @@ import {pairOf} from '../changes/changes.js';
 import * as edits from './edits.js';
 
 /**
- * Shows the button that puts a part back.
+ * Shows the button that undoes the change of a part.
  * @type {(page: Page, steps: Step[], run: () => Promise<unknown>, text?: string) => unknown}
  */
-export const putBackButton = (page, steps, run, text = 'Put back') =>
+export const putBackButton = (page, steps, run, text = 'Undo') =>
   html`<button type="button" class="small" aria-label="${text}: ${label(steps)}" @click=${page.action(run)}>
     ${text}
   </button>`;
@@ -60,9 +60,9 @@ function earlierOf(pair, step, steps) {
 
 /** @type {(steps: Step[], path: string) => Pick<PendingChange, 'title' | 'action' | 'message'>} */
 const texts = (steps, path) => ({
-  title: `Put ${shortLabel(steps)} back`,
-  action: 'Put back',
-  message: `Put ${shortLabel(steps).replace('…', '')} of ${path} back`,
+  title: `Undo the change of ${shortLabel(steps)}`,
+  action: 'Undo',
+  message: `Undo the change of ${shortLabel(steps).replace('…', '')} in ${path}`,
 });
 
 /**
@@ -108,7 +108,7 @@ export async function putBackFrom(page, seen, earlier, steps) {
 function reverted(since, {steps, before, after, home}) {
   const gone = new Problem(
     409,
-    `${shortLabel(steps)} was removed or replaced by a later commit, so it cannot be put back.`,
+    `${shortLabel(steps)} was removed or replaced by a later commit, so its change cannot be undone.`,
   );
   /** @type {Pair | undefined} */
   let owner = since;
@@ -127,7 +127,7 @@ function reverted(since, {steps, before, after, home}) {
     if (isComposite(now) && !isEqual(now, after) && !isEqual(now, before))
       throw new Problem(
         409,
-        `A later commit has changed ${shortLabel(steps)} too, and putting it back would undo that. Put single values back instead.`,
+        `A later commit has changed ${shortLabel(steps)} too, and this undo would lose that change. Undo single values instead.`,
       );
   };
   if (typeof step === 'string') {
@@ -187,8 +187,8 @@ async function revertPart(page, commit, change, part) {
 /** @param {Pair} part */
 function verbOf({before, after, steps, isMoved}) {
   if (isMoved) return 'Move back';
-  if (typeof steps.at(-1) !== 'number') return 'Put back';
-  return before === undefined ? 'Take out' : after === undefined ? 'Bring back' : 'Put back';
+  if (typeof steps.at(-1) !== 'number') return 'Undo';
+  return before === undefined ? 'Take out' : after === undefined ? 'Bring back' : 'Undo';
 }
 
 /**

@@ -103,7 +103,11 @@ export class SecretField extends HTMLElement {
 
   #draw() {
     const {given, label: name} = this.dataset;
-    const placeholder = this.#isCleared ? 'Will be removed' : given ? 'Sealed; empty keeps it' : 'A secret; not set';
+    const placeholder = this.#isCleared
+      ? 'Will be removed'
+      : given
+        ? 'Sealed; leave empty to keep it'
+        : 'A secret; not set';
     const lines = this.#typed.replace(/\n$/, '').split('\n').length;
     render(
       html`${

@@ -48,7 +48,7 @@ export async function setField(page, {paths, base, offered}, committed) {
     isNested(one) ? /** @type {Field} */ ({name, type: 'text', secret: one.secret ?? one.has_secrets}) : one;
   const send = submitting(async () => {
     if (isWaiting) return;
-    if (!field) throw new Problem(400, `${paths[0]} has no such field that can be set. Choose one of the list.`);
+    if (!field) throw new Problem(400, `${paths[0]} has no such field that can be set. Choose one from the list.`);
     const value = await valueIn(plain(field), /** @type {HTMLInputElement} */ (element('#new-value')));
     if (value === undefined && plain(field).secret) throw new Problem(400, 'Enter the new secret.');
     const edit = value === undefined ? {op: 'remove', field: name} : {op: 'assign', value: [`${name}=${value}`]};

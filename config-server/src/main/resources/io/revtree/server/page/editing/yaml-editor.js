@@ -127,7 +127,7 @@ export class YamlEditor extends HTMLElement {
     this.#status.setAttribute('role', 'status');
     this.append(this.#frame, this.#status, this.#pickers);
     const {containers = [], isKeyList} = this.offered;
-    const action = isKeyList ? 'Add to the list' : 'Put into the cursor’s line';
+    const action = isKeyList ? 'Add to the list' : 'Insert at the cursor’s line';
     render(
       containers.map((container, i) => keyPicker(`${this.id}-picker-${i}`, container, action, (key) => this.#put(key))),
       this.#pickers,

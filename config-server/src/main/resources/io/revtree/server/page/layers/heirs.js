@@ -23,7 +23,7 @@ export function heirsOf({place, at, commit, head}) {
       const {heirs} = await get('/v1/inheritance', {path: place.path, at: commit?.id ?? (at || head), heirs: 'true'});
       return heirs ? uses(heirs, at) : nothing;
     } catch (problem) {
-      return html`<p class="note" role="status">The heirs cannot be read: ${asProblem(problem).message}</p>`;
+      return html`<p class="note" role="status">The inheriting nodes cannot be read: ${asProblem(problem).message}</p>`;
     }
   };
   return laterContent(request(read));
@@ -53,7 +53,7 @@ function uses({all, values}, at) {
       <th scope="row"><bdi>${label(stepsOf(pointer, {}))}</bdi></th>
       ${cell(inheriting, NAMED_MAX)}${cell(overriding)}
     </tr>`;
-  return html`<h2>Heirs <small>${number(all.count)}</small></h2>
+  return html`<h2>Inheriting nodes <small>${number(all.count)}</small></h2>
     <div class="panel heirs">
       ${
         values.length

@@ -126,7 +126,7 @@ async function states(path, from, to, isFromMergeBase) {
       : nothing
   }
   ${changes(diff.changes.slice(0, SHOWN), diff.change_count > COUNTED ? SHOWN : diff.change_count, {schema: diff.schema_changes})}
-  ${diff.change_count > COUNTED ? html`<p class="note">… and thousands of changes more. Give a path to compare a part.</p>` : nothing}`;
+  ${diff.change_count > COUNTED ? html`<p class="note">… and thousands more changes. Enter a path to compare only a part.</p>` : nothing}`;
 }
 
 /**

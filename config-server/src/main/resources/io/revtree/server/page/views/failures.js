@@ -41,7 +41,7 @@ export const withoutRights = ({name, warning}) => ({
       >, but no rule of this server lets you read anything.
     </p>
     ${warning ? html`<p class="problem">${warning}</p>` : nothing}
-    <p>Give this name to an admin, and reload the page once a rule has it.</p>
+    <p>Ask an admin to grant rights to this name, and then reload the page.</p>
   </div>`,
 });
 
@@ -50,6 +50,6 @@ export const unknownView = async (_page, url) => ({
   title: 'No such page',
   content: deadEnd(
     'There is no such page',
-    `Nothing is at ${url.pathname}. The links at the top lead to the history and the branches.`,
+    `There is no page at ${url.pathname}. The links at the top lead to the history and the branches.`,
   ),
 });

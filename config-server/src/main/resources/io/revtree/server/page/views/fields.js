@@ -63,7 +63,7 @@ function putBackField(page, seen, node, field) {
   if (!earlier || !now || !isWritable(seen, node, field) || !differing(earlier, now).includes(name)) return nothing;
   const old = isSealed(earlier[name]) ? '' : distinct(text(earlier[name]), now[name]);
   const run = () => edits.putBack(page, seen, now, field, earlier);
-  return putBackButton(page, [name], run, old && old.length < 11 ? `Put back to ${old}` : undefined);
+  return putBackButton(page, [name], run, old && old.length < 11 ? `Undo to ${old}` : undefined);
 }
 
 /** @type {(page: Page, seen: Seen, node: ShownNode, field: Field, steps: Step[]) => unknown} */

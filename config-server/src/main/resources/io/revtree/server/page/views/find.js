@@ -47,7 +47,7 @@ export async function findView(page, url, isUpdate) {
     const {status, message} = asProblem(caught);
     if (!REFUSALS.includes(status)) throw caught;
     const remedy = /[<>~]/.test(given)
-      ? html`<p class="note">To find it as a text, put it in double quotes.</p>`
+      ? html`<p class="note">To search for it as plain text, put it in double quotes.</p>`
       : nothing;
     return help('This cannot be searched for', html`${problemLine(message)}${remedy}`);
   }
@@ -109,7 +109,7 @@ async function byText(url, question) {
             </ul>`
         : nothing
     }
-    ${noPath ? html`<p class="note">As a path, it leads nowhere: ${noPath.message}</p>` : nothing}
+    ${noPath ? html`<p class="note">No such path exists: ${noPath.message}</p>` : nothing}
     ${
       path
         ? html`<p class="note">

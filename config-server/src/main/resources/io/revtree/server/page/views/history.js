@@ -43,13 +43,13 @@ export async function commitView(page, url) {
   /** @type {Commit & Partial<Changes>} */
   const commit = await get(`/v1/commits/${places.route(url).split('/')[2]}`);
   const title = firstLine(commit);
-  const rest = commit.message.slice(title.length).trim();
+  const rest = commit.message.split('\n').slice(1).join('\n').trim();
 
   const untitled = isHidden(commit)
     ? HIDDEN_COMMIT
     : page.caller.reads_all
       ? 'A commit without a message'
-      : 'A commit without a message that you may read';
+      : 'A commit whose message is empty or hidden from you';
   const [mayUndo, actionOf] = await Promise.all([
     commit.changes && mayWriteAll(page, commit.changes),
     putBackOf(page, commit),
@@ -62,8 +62,8 @@ export async function commitView(page, url) {
       <div class="head">
         <h1 tabindex="-1"><bdi>${title || untitled}</bdi></h1>
         <div class="actions">
-          ${mayUndo ? html`<button @click=${page.action(() => revert(page, [commit]))}>Undo it</button>` : nothing}
-          <a class="button" href=${places.href('/', commit.id)}>The tree then</a>
+          ${mayUndo ? html`<button @click=${page.action(() => revert(page, [commit]))}>Revert</button>` : nothing}
+          <a class="button" href=${places.href('/', commit.id)}>The tree at this commit</a>
         </div>
       </div>
       <p>

@@ -98,7 +98,7 @@ export async function refsView(page, url) {
       aria-label="Names that begin with"
     />
     <button>Find</button>
-    ${begins ? html`<a href=${places.link('/branches', {})}>Show from the first</a>` : nothing}
+    ${begins ? html`<a href=${places.link('/branches', {})}>Back to the first page</a>` : nothing}
   </form>`;
   /** @type {(kind: Kind) => (event: Event) => Promise<void>} */
   const create = (kind) => async (event) => {
@@ -114,7 +114,8 @@ export async function refsView(page, url) {
   /** @type {(kind: Kind, name: string, commit: Commit) => () => Promise<void>} */
   const remove = (kind, name, commit) =>
     page.action(async () => {
-      if (!confirm(`Delete ${inStoredOrder(name)}? The commits that nothing else leads to are dropped later.`)) return;
+      if (!confirm(`Delete ${inStoredOrder(name)}? Commits that no other branch or tag reaches are dropped later.`))
+        return;
       await write(
         'DELETE',
         withQuery(`/v1/${kind}`, {name}),
@@ -173,7 +174,7 @@ export async function refsView(page, url) {
           .slice(0, ROWS)
           .map(([name, commit]) => row(kind, name, commit))}
         ${Object.keys(all).length ? nothing : html`<p class="empty">There are no ${kind}${begins && ` that begin with “${begins}”`}.</p>`}
-        ${hasMore(all) ? html`<p class="empty">These are the first ${ROWS} ${kind}. Find the others by how their names begin.</p>` : nothing}
+        ${hasMore(all) ? html`<p class="empty">These are the first ${ROWS} ${kind}. To find others, enter the start of a name.</p>` : nothing}
       </div>
       ${
         (kind === 'tags' ? rights.may_tag : can_write)

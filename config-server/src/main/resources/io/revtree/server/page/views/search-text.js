@@ -80,7 +80,7 @@ export async function refuseSecretSearch(pattern, where, at) {
     if (refusal?.isAboutSecret)
       throw new Problem(
         400,
-        `A secret cannot be searched by its value: ${field} is one, or has one. The value was not sent.`,
+        `Secrets cannot be searched by value, and ${field} is or contains a secret. The value was not sent.`,
         field,
       );
     if (refusal && refusal.message === (await objection(`${field}=null`))?.message)

@@ -99,6 +99,6 @@ export async function readAll(query) {
   if (!rest) return rows;
   throw new Problem(
     400,
-    `These are too many nodes to take at once: the page reads at most ${number(SCANNED_MAX)} nodes, or the status below ${PARENTS_MAX} parents, and stopped at ${rest}. Narrow the table by a condition.`,
+    `Too many nodes match: the page reads at most ${number(SCANNED_MAX)} nodes, or the status below ${PARENTS_MAX} parents, and stopped at ${rest}. Narrow the table by a condition.`,
   );
 }

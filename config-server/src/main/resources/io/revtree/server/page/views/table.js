@@ -55,12 +55,12 @@ export async function nodeTable(page, url, source) {
   const form = {where: listing.where, hasKeys, hasStatus: !!(table.marks || query.status)};
   const content = html`${filterForm(query, form, (filter) => page.go(href(filter)))} ${problemLine(table.fault)}
     ${note(!hasKeys, 'These children have no keys; their positions name them.')}
-    ${note(listing.sort && rows.length && !table.isSorted, `This is the order of the keys: only up to ${number(SORTED_MAX)} rows are sorted by a column. Narrow the table by the filter.`)}
+    ${note(listing.sort && rows.length && !table.isSorted, `The rows are in key order, because at most ${number(SORTED_MAX)} rows can be sorted by a column. Narrow the table with the filter.`)}
     ${note(query.status && hasGaps, 'The status of some nodes is not known, so rows may be missing.')}
     ${note(isCut, `The filter has paused at ${rest}. Later nodes may match.`)}
     <node-table .content=${() => html`${tools(page, table)}${rows.length ? grid(table) : nothing}`}></node-table>
     ${rows.length || rest || table.fault ? nothing : noRows(table)}
-    ${rest ? html`<p class="pager"><a class="button" href=${href({after: source.container ? places.segments(rest).at(-1) : rest})}>${isCut ? 'Search on' : `Next ${ROWS}`}</a></p>` : nothing}`;
+    ${rest ? html`<p class="pager"><a class="button" href=${href({after: source.container ? places.segments(rest).at(-1) : rest})}>${isCut ? 'Continue the search' : `Next ${ROWS}`}</a></p>` : nothing}`;
   return {content, rows, all, isNarrowed: table.isNarrowed, isRefused: !!table.fault};
 }
 
@@ -171,7 +171,7 @@ function tools(page, table) {
     >
     ${button(selected.size && !all?.every(({path}) => selected.has(path)), 'Select all that match', selectAll, 'small')}
     ${button(selected.size, 'Select none', clear, 'small')}
-    ${table.isNarrowed && !selected.size ? html`<a href=${href(table.after ? {} : {key: '', where: '', status: ''})}>${table.after ? 'Show from the first' : 'Clear the filter'}</a>` : nothing}
+    ${table.isNarrowed && !selected.size ? html`<a href=${href(table.after ? {} : {key: '', where: '', status: ''})}>${table.after ? 'Back to the first page' : 'Clear the filter'}</a>` : nothing}
     <div class="actions">
       ${button(selected.size && canSet, 'Set a field', set, 'main')}
       ${button(paths.length, selected.size ? `Download ${number(selected.size)}` : 'Download CSV', () => download(table))}
@@ -267,7 +267,7 @@ const noRows = ({query: {top, key, where, status, at}, after}) =>
     ${
       key && !where.length && !status && !after
         ? html`<p><b>No key begins with “${key}”.</b></p>
-            <p>Capital and small letters differ.</p>
+            <p>Keys are case-sensitive.</p>
             <p>
               <a class="button" href=${places.link('/find', {text: `"${key}"`, path: top, at})}
                 >Search all keys and values here</a

@@ -129,7 +129,7 @@ function newSearch(query, shownAt) {
           state === 'complete'
             ? nothing
             : html`<button class="small" @click=${state === 'running' ? stop : run}>
-                ${state === 'running' ? 'Stop' : 'Search on'}
+                ${state === 'running' ? 'Stop' : 'Continue the search'}
               </button>`
         }
       </div>

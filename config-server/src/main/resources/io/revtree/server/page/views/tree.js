@@ -168,7 +168,7 @@ async function node(page, url, seen, isUpdate) {
 /** @param {string} path */
 const keyOnly = (path) =>
   html`<p class="panel empty key-only">
-    ${path === '/' ? 'You may read a part of this tree, but not the fields of its top.' : 'You may see only the key of this node, because it leads to nodes that you may read.'}
+    ${path === '/' ? 'You see only your part of this tree.' : 'You may not read this node, only some nodes below it.'}
   </p>`;
 
 /**

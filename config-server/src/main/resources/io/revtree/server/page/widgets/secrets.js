@@ -89,7 +89,7 @@ class SecretValue extends HTMLElement {
       if (plain === sealed)
         throw new Problem(
           422,
-          'This value is spoiled, or the server lacks its key: it cannot be revealed. Set it again.',
+          'This value cannot be revealed: it is damaged, or the server lacks its key. Set it again.',
         );
       answer = html`<span class="revealed" translate="no">${sealed.startsWith(PREFIX) ? plain : bytes(plain)}</span>`;
     } catch (problem) {

@@ -92,10 +92,19 @@ export function shown(value, other) {
   >`;
 }
 
-/** @param {Commit} commit */
-export const firstLine = (commit) => commit.message.split('\n')[0];
+/** The start of the transaction of each rollback; see docs/format.md. */
+const ROLLBACK_MARK = '7e74616b6562616b';
 
-export const HIDDEN_COMMIT = 'A commit outside of what you may read';
+/**
+ * Returns the title of a commit. The stored one of a rollback is its reason and a whole id, and does not say what the commit is.
+ * @param {Commit} commit
+ */
+export function firstLine({message, transaction}) {
+  const [line] = message.split('\n');
+  return transaction.startsWith(ROLLBACK_MARK) ? line.replace(/^(.*): (\w{12})\w{52}$/, 'Rollback of $2: $1') : line;
+}
+
+export const HIDDEN_COMMIT = 'A commit that you may not read';
 
 /**
  * Returns whether the user may read nothing of a commit. The server then gives it no author, and the time 0.

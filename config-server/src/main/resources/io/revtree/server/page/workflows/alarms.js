@@ -34,7 +34,7 @@ export function alarms() {
     ...counted(total('failing'), 'target', 'failing'),
     ...status.reconcilers.flatMap(stoppages).map(({words}) => words),
     ...counted(overdue, 'rollback', 'overdue'),
-    ...counted(takenBack, 'commit', 'taken back'),
+    ...counted(takenBack, 'commit', 'rolled back'),
     ...counted(total('drifted'), 'target', 'drifted'),
   ];
 }

@@ -45,10 +45,10 @@ export function deadlineChoice(branch, changed) {
     view: () =>
       html`<div class="deadline-choice">
         <label
-          >Keep it
+          >Automatic rollback
           <select name="confirm_within" @change=${chooseTime}>
-            <option value="">without a confirmation</option>
-            ${TIMES.map(([time, text]) => html`<option value=${time}>only if confirmed within ${text}</option>`)}
+            <option value="">off</option>
+            ${TIMES.map(([time, text]) => html`<option value=${time}>unless confirmed within ${text}</option>`)}
           </select></label
         >
         ${within && reconcilers.length ? confirmer() : nothing}

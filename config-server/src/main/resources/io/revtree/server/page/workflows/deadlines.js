@@ -229,9 +229,9 @@ function clock(seconds) {
 
 /** @param {Deadline} status */
 const outcome = ({state, reason = ''}) =>
-  state === 'CONFIRMED'
+  state === 'CONFIRMED' || reason.startsWith('rolled back by ')
     ? reason.replace(/^./, (first) => first.toUpperCase())
-    : `Taken back: ${withoutColours(reason)}`;
+    : `Rolled back: ${withoutColours(reason)}`;
 
 /** @param {Row} row */
 const secondsLeft = ({status, since}) => Math.max(0, Math.ceil(status.left - (performance.now() - since) / 1000));
@@ -252,7 +252,7 @@ function verdict(row) {
     case 'CONFIRMING':
       return ['', 'Confirmed; the merge commit is still to be made'];
     case 'TAKING_BACK':
-      return ['overdue', `Being taken back: ${withoutColours(status.reason ?? '')}`];
+      return ['overdue', `Being rolled back: ${withoutColours(status.reason ?? '')}`];
     default:
       return left > 0
         ? ['', html`<span role="timer">${clock(left)}</span> left to confirm`]
@@ -276,22 +276,22 @@ function actions(status) {
   const button = (text, kind, run) =>
     html`<button class=${kind} aria-label="${text}: ${nameOf(status)}" @click=${run}>${text}</button>`;
   if (hasEnded(status)) {
-    return html`${state === 'TAKEN_BACK' && result ? html`<a href=${places.link(`/commit/${result}`)}>See what went back</a>` : nothing}
+    return html`${state === 'TAKEN_BACK' && result ? html`<a href=${places.link(`/commit/${result}`)}>See the rollback commit</a>` : nothing}
     ${rows.has(commit) ? button('Dismiss', '', () => dismissAll([commit])) : nothing}`;
   }
   if (!status.may_decide || state === 'CONFIRMING') return nothing;
   return html`${state === 'WAITING' ? button('Confirm', 'main', () => decide(commit, '/v1/confirm')) : nothing}
-  ${button('Take back', 'danger', () => decide(commit, '/v1/rollback'))}`;
+  ${button('Roll back', 'danger', () => decide(commit, '/v1/rollback'))}`;
 }
 
 /**
- * Shows the banner's button that takes a commit back, for another place. The banner shows the outcome.
+ * Shows the banner's button that rolls a commit back, for another place. The banner shows the outcome.
  * @param {string} commit
  */
 export function rollbackButton(commit) {
   const status = rows.get(commit)?.status;
   return status?.state === 'WAITING' && status.may_decide
-    ? html`<button class="main" @click=${() => decide(commit, '/v1/rollback')}>Take back</button>`
+    ? html`<button class="main" @click=${() => decide(commit, '/v1/rollback')}>Roll back</button>`
     : nothing;
 }
 
@@ -328,7 +328,7 @@ function overview() {
   const parts = [
     waiting.length &&
       `${waiting.length} ${waiting.length > 1 ? 'commits have' : 'commit has'} a deadline: ${clock(Math.min(...waiting.map(secondsLeft)))}`,
-    ended('TAKEN_BACK', 'taken back'),
+    ended('TAKEN_BACK', 'rolled back'),
     ended('CONFIRMED', 'confirmed'),
   ];
   const toggle = () => {
@@ -357,7 +357,7 @@ function foldRollbacks(lines) {
     ]),
   ];
   const summary = html`<div class="deadline rolled-back">
-    <p><b>${all.length} commits were taken back in this tree</b></p>
+    <p><b>${all.length} commits were rolled back in this tree</b></p>
     <span class="actions">
       <a href=${places.link('/overview')}>See them in Overview</a>
       <button @click=${() => dismissAll(all)}>Dismiss all</button>
@@ -370,7 +370,9 @@ function draw() {
   const focused = element(':focus', deadlines) ?? element(':focus', deadlineList);
   const lines = new Map([...rows].map(([commit, row]) => [commit, line(row)]));
   const banner = foldRollbacks(lines);
-  const away = html`<p class="warning" role="status">The state cannot be read from the server. The time runs on.</p>`;
+  const away = html`<p class="warning" role="status">
+    The state cannot be read from the server. The deadline keeps running.
+  </p>`;
   render(
     html`<p class="unseen" aria-live="polite">${news}</p>
       ${

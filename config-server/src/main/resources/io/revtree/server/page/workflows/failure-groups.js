@@ -77,8 +77,8 @@ export function failureCard(page, group) {
           : nothing
       }
       <p class="facts">
-        ${grounds} ${examined && examined < targets ? `This holds for a sample of ${number(examined)}.` : nothing}
-        ${suspects.length && page.caller.can_write ? 'Open a commit to review or undo it.' : nothing}
+        ${grounds} ${examined && examined < targets ? `This is based on a sample of ${number(examined)}.` : nothing}
+        ${suspects.length && page.caller.can_write ? 'Open a commit to review or revert it.' : nothing}
       </p>
     </div>
   </article>`;

@@ -91,7 +91,7 @@ function revertButton(page, {name, branch}, halt, onBranch) {
     branch === page.branch
       ? previewRevert(page, halt)
       : () => page.go(places.link('/reconcilers', {...onBranch, name, undo: halt.number}));
-  return html`<button class="main" @click=${run}>Undo ${some(halt.remedies[0].commits.length, 'commit')} …</button>`;
+  return html`<button class="main" @click=${run}>Revert ${some(halt.remedies[0].commits.length, 'commit')} …</button>`;
 }
 
 /** @type {(items: string[], show: (item: string) => unknown) => unknown} */

@@ -1,7 +1,7 @@
 // The marks of reconcilers: a word and a shape for the state of a target, for the targets below a place, and for a commit.
 import {html, nothing} from '../lit/lit-html.js';
 import {grouped} from '../data/grouped.js';
-import {number, withoutColours} from '../data/texts.js';
+import {number, some, withoutColours} from '../data/texts.js';
 import {get, ifFound, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {exactTime} from '../widgets/values.js';
@@ -186,12 +186,12 @@ export const arrivalsOf = (all, {id}) =>
  */
 export function progress({complete, own, taken_back_by}) {
   if (taken_back_by)
-    return mark('ROLLED-BACK', 'taken back', `Commit ${taken_back_by.slice(0, 12)} has undone this one`);
-  if (!own) return complete ? mark('APPLIED', 'arrived') : html`<small>targets not counted</small>`;
+    return mark('ROLLED-BACK', 'rolled back', `Commit ${taken_back_by.slice(0, 12)} rolled this one back`);
+  if (!own) return complete ? mark('APPLIED', 'applied') : html`<small>targets not counted</small>`;
   const {targets, waiting, failing, partial} = own;
   if (!targets) return html`<small>${partial ? 'no readable target' : 'no target'}</small>`;
-  const share = `${number(targets - waiting)} of ${number(targets)}${partial ? '+' : ''} arrived`;
-  const title = `The targets that this commit has made due${partial ? '; hidden ones count only while they wait' : ''}`;
+  const share = `applied to ${number(targets - waiting)} of ${partial ? 'your ' : ''}${some(targets, 'target')}`;
+  const title = `The targets that this commit affects${partial ? '; those that you may not read count only until they are applied' : ''}`;
   return html`${mark(waiting ? 'DUE' : 'APPLIED', share, title)}
   ${failing ? mark('FAILED', `${number(failing)} failing`) : nothing}`;
 }

@@ -27,9 +27,9 @@ function verdict({caller, isOffline}) {
   if (isOffline || isUnknown()) return ['unsure', 'Status unknown: the server cannot be read'];
   if (found.length) return ['alarm', found.slice(0, 3).join(' · ') + (found.length > 3 ? ' · …' : '')];
   if (!isRead || !status.isRead) return ['', 'Reading the status …'];
-  if (waiting) return ['unsure', `${some(waiting, 'commit')} will be taken back unless confirmed`];
+  if (waiting) return ['unsure', `${some(waiting, 'commit')} will be rolled back unless confirmed`];
   if (!caller.reads_all) return ['', 'No alarm in the part that you may read'];
-  return total('due') ? ['', `No alarm; ${some(total('due'), 'target')} still due`] : ['calm', 'No alarm'];
+  return total('due') ? ['', `No alarm; ${some(total('due'), 'target')} still to be applied`] : ['calm', 'No alarm'];
 }
 
 /** @param {Page} page */
@@ -83,7 +83,7 @@ function lastHour(page, {from, to, pruned, change_count, truncated, schema_chang
       <a href=${places.link('/compare', {from: from.id, to: to.id})}>Compare</a>
       <a href=${places.link('/log', {since: '1h'})}>List the commits</a>
     </p>
-    ${pruned ? html`<p class="note">The state of an hour ago is pruned, so this counts from <a href=${places.link(`/commit/${from.id}`)}>a commit that is kept</a>.</p>` : nothing}
+    ${pruned ? html`<p class="note">The state of an hour ago was pruned, so the comparison starts at <a href=${places.link(`/commit/${from.id}`)}>a remaining commit</a>.</p>` : nothing}
     ${schemaChanges(schema_changes)}
     ${summary?.group_count ? html`${summary.updated < change_count ? counts(summary) : nothing}${groupCards(summary.groups)}` : nothing}
     ${more ? html`<p class="note">… and ${some(more, 'further edit')}.</p>` : nothing}`;

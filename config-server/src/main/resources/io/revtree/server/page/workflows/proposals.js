@@ -24,7 +24,7 @@ const MARKS = {
   blocked: ['blocked', 'stopped'],
   landed: ['landed', 'applied'],
   unconfirmed: ['landed, not confirmed', 'paused'],
-  taken_back: ['taken back', 'rolled-back'],
+  taken_back: ['rolled back', 'rolled-back'],
   rejected: ['rejected', 'failed'],
 };
 
@@ -140,7 +140,10 @@ export async function proposalsView(page, url) {
             </ol>`
           : html`<div class="panel blank">
               <p><b>${all ? 'There are no proposals.' : 'No proposal waits for a review.'}</b></p>
-              <p>A change of a protected path becomes one. The comparison of a branch also has <b>Propose</b>.</p>
+              <p>
+                A change to a protected path becomes a proposal. To propose a branch, compare it and click
+                <b>Propose</b>.
+              </p>
             </div>`
       }`,
   };

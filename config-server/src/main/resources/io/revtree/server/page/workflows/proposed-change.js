@@ -26,7 +26,7 @@ function pages({proposal, head, change, summary}) {
     /** @type {Review} */
     const next = await get(`/v1/proposals/${proposal.id}`, parameters);
     if (next.head !== head || next.change.change_id !== change.change_id)
-      throw new Problem(409, 'The change has been altered. The new one appears in a moment.');
+      throw new Problem(409, 'The proposal has changed. The new change appears in a moment.');
     return next;
   };
   /** @type {(count: number, group?: number) => unknown} */
@@ -41,7 +41,9 @@ function pages({proposal, head, change, summary}) {
       },
     });
   if (!summary)
-    return html`<p class="effect">This change is too large to be grouped, so a removal can be anywhere in it.</p>
+    return html`<p class="effect">
+        This change is too large to be grouped, so removals are not listed first. Check all of it.
+      </p>
       ${members(change.change_count)}`;
   /** @type {(groups: ChangeGroup[], offset: number) => unknown} */
   const cards = (groups, offset) => groupCards(groups, ({count}, index) => members(count, offset + index));

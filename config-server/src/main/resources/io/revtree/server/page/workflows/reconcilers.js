@@ -146,7 +146,7 @@ function targetList(page, {name, branch}, pending, after) {
     pending?.next || after
       ? html`<p class="pager">
           ${pending?.next ? html`<a class="button" href=${next}>Next ${TARGETS}</a>` : nothing}
-          ${after ? html`<a href=${places.link('/reconcilers', {name})}>Show from the first</a>` : nothing}
+          ${after ? html`<a href=${places.link('/reconcilers', {name})}>Back to the first page</a>` : nothing}
         </p>`
       : nothing
   }`;
@@ -203,7 +203,7 @@ function card(page, reconciler, pending, after, reverts) {
       ${reconciler.not_fetched ? html`<span><b>${number(reconciler.not_fetched)}</b> not fetched</span>` : nothing}
       ${problem ? nothing : tally(reconciler)}
       ${reconciler.absent ? mark('PAUSED', `${number(reconciler.absent)} absent`) : nothing}
-      ${oldest_due ? html`<span class="facts">the oldest is due for ${span(oldest_due)}</span>` : nothing}
+      ${oldest_due ? html`<span class="facts">the oldest has waited for ${span(oldest_due)}</span>` : nothing}
     </p>
     ${rolloutsOf(page, reconciler)}${targetList(page, reconciler, pending, after)}
   </section>`;
@@ -249,7 +249,7 @@ export async function reconcilersView(page, url) {
         status.problem
           ? html`<p role="alert">${status.problem}</p>`
           : html`<p><b>${only ? `There is no reconciler “${only}”.` : 'This tree has no reconcilers.'}</b></p>
-              <p>A reconciler brings nodes to their devices; <code>revtree reconcile</code> starts one.</p>`
+              <p>A reconciler applies nodes to their devices; <code>revtree reconcile</code> starts one.</p>`
       }
     </div>`;
   /** @param {Details} details */

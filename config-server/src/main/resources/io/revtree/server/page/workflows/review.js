@@ -77,7 +77,7 @@ function origin(proposal) {
     ${
       confirm_within && proposal.state === 'open'
         ? html`<p class="protected">
-            <b>It lands with a deadline:</b> the commit is taken back unless
+            <b>It lands with a deadline:</b> the commit is rolled back unless
             ${confirm_when_applied ? html`<bdi>${confirm_when_applied}</bdi> has applied it` : 'it is confirmed'} within
             <b>${confirm_within}</b>.
           </p>`
@@ -123,7 +123,7 @@ function headline({change, approvals: given, approvals_missing, waiting = [], wh
 /** @param {Proposal} proposal */
 const ending = ({state, status, ended_by, reason, commit}) =>
   html`<h2>${state === 'landed' ? 'Landed' : 'Rejected'} by <bdi>${ended_by}</bdi></h2>
-    ${status === 'taken_back' ? html`<p class="problem">Its commit was taken back, so the change is not in effect.</p>` : nothing}
+    ${status === 'taken_back' ? html`<p class="problem">Its commit was rolled back, so the change is not in effect.</p>` : nothing}
     ${reason ? html`<p class="reason"><bdi>${reason}</bdi></p>` : nothing}
     ${commit ? html`<p><a href=${places.link(`/commit/${commit}`)}>See the commit</a></p>` : nothing}`;
 
@@ -212,7 +212,7 @@ function nextStep(page, route, review) {
     ${
       isUnread
         ? html`<div class="protected moved" role="alert">
-            <b>The change is not the one that you opened.</b> You have not approved or landed the new one.
+            <b>The proposal has changed since you opened it.</b> You have not approved or landed the new change.
             <button class="small" @click=${markAsRead}>I have read the new change</button>
           </div>`
         : nothing

@@ -156,15 +156,25 @@ function picture(page, reconciler, rollout) {
       <span class="facts"
         >began
         <a href=${places.link(`/commit/${rollout.commit}`)}>${span(rollout.began)} ago</a
-        >${last ? ` · ${some(last, 'target')} absent or tolerated` : nothing}</span
+        >${last ? ` · ${some(last, 'target')} unreachable or failed, which no wave waits for` : nothing}</span
       >
       ${page.caller.role === 'admin' ? passButton(reconciler.name, rollout) : nothing}
     </p>
     <ol class="waves">
       ${ranges.map((range) => waveCard(reconciler, rollout, range))}
     </ol>
-    ${held && phase !== 'HALTED' ? html`<p class="facts waits">A halt holds ${some(held, 'target')} of it.</p>` : nothing}
+    ${held && phase !== 'HALTED' ? html`<p class="facts waits">A halt holds ${some(held, 'target')} of this roll-out.</p>` : nothing}
   </div>`;
+}
+
+/**
+ * Tells how many targets are held, and what they wait for.
+ * @param {NonNullable<Reconciler['rollouts']>} rollouts
+ */
+function heldTargets({held, queued, halted}) {
+  const awaited = halted ? 'a wave or for a halt to end' : 'a wave';
+  const rest = queued ? ` (${number(queued)} not in a roll-out yet)` : '';
+  return html`<span><b>${some(held, 'target')}</b> waiting for ${awaited}${rest}</span>`;
 }
 
 /**
@@ -186,11 +196,11 @@ function queue({queued, open, open_wave}) {
 export function rolloutsOf(page, reconciler) {
   const {name, rollouts} = reconciler;
   if (!rollouts) return nothing;
-  const {policy, held, queued, window_opens, open} = rollouts;
+  const {policy, held, window_opens, open} = rollouts;
   const canStop = page.caller.role === 'admin' && open.some(({phase}) => phase !== 'HALTED');
   return html`${open.map((rollout) => picture(page, reconciler, rollout))}
     <p class="rollout summary">
-      ${held ? html`<span><b>${number(held)}</b> held${queued ? `, ${number(queued)} for the next roll-out` : nothing}</span>` : nothing}
+      ${held ? heldTargets(rollouts) : nothing}
       ${window_opens ? mark('PAUSED', html`the window opens in ${span(window_opens)}`) : nothing}
       <code class="facts">${policy}</code>
       <span class="actions">

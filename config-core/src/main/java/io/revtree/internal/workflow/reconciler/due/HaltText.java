@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.reconciler.due;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -10,6 +11,13 @@ import java.util.stream.Stream;
 public final class HaltText {
 
     private static final int NAMED_MAX = 5;
+
+    /** The words for the stored names of changes of whole targets, which would read like fields. */
+    private static final Map<String, String> WORDS = Map.of(
+            "(addition)", "new targets",
+            "(removal)", "removed targets",
+            "(move)", "moved targets",
+            "(repetition)", "repeated calls");
 
     private HaltText() {}
 
@@ -32,7 +40,10 @@ public final class HaltText {
 
     /** Returns the first few of some names in their order, and the number of the others. */
     public static List<String> abbreviated(Stream<String> names) {
-        List<String> all = names.distinct().sorted().toList();
+        List<String> all = names.distinct()
+                .sorted()
+                .map(name -> WORDS.getOrDefault(name, name))
+                .toList();
         return all.size() <= NAMED_MAX
                 ? all
                 : Stream.concat(all.stream().limit(NAMED_MAX - 1), Stream.of((all.size() - NAMED_MAX + 1) + " more"))

@@ -26,7 +26,8 @@ final class StartAdvice {
                     .filter(other -> !other.equals(name) && hasSameTargets(ledger, other))
                     .findFirst()
                     .ifPresent(other -> LOG.warn(
-                            "Reconciler {} is NEW, and lacks the stored options of {}, which has the same targets; if the name is a slip, stop it, and run revtree reconcile --forget {}",
+                            "Reconciler {} is NEW, and lacks the stored options of {}, which has the same targets;"
+                                    + " if the name is a mistake, stop it, and run revtree reconcile --forget {}",
                             name,
                             other,
                             name));

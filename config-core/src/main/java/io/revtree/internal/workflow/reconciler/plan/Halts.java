@@ -121,7 +121,7 @@ final class Halts {
 
     private String reason(Halt.Cause cause, long failed) {
         return failed <= rules.tolerance()
-                ? "no target has succeeded with this change, so its failure is not tolerated"
+                ? "a target failed before any had succeeded with this change"
                 : failed + (failed == 1 ? " target" : " targets") + " failed"
                         + (cause == Halt.Cause.TIMED_OUT ? " or took more than " + rules.timeout() : "");
     }

@@ -142,7 +142,7 @@ public final class HaltReport {
                 changes.size() > PATHS_MAX);
     }
 
-    /** Returns an explanation whose remedies have {@code --propose} if they take back a commit that has changed protected nodes. */
+    /** Returns an explanation whose remedies have {@code --propose} if they revert a commit that has changed protected nodes. */
     public static RolloutHalt proposed(RolloutHalt halt, Predicate<CommitId> isProtected) {
         return new RolloutHalt(
                 halt.number(),

@@ -100,7 +100,7 @@ final class InputHistory {
         return Optional.empty();
     }
 
-    /** Returns the sequences of the commits in a range whose revert takes some changes back. */
+    /** Returns the sequences of the commits in a range whose revert removes some changes. */
     Set<Long> causesOf(List<Change> changes, long after, long upTo) {
         Set<String> subjects = changes.stream().map(Change::subject).collect(Collectors.toSet());
         return lasting(steps(after, upTo), subjects::contains);

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The choice of the commands that end one halt, the safest first. For one use by one thread.
  *
  * <ol>
- *   <li>A command that takes the halted changes back: {@code rollback}, {@code revert}, or {@code restore} if those would do too much.
- *   <li>{@code retry}, if the fault may lie outside of the commits, or if nothing can be taken back.
- *   <li>{@code rollout next}, which spreads an unproven change, only after a stop or if nothing can be taken back.
+ *   <li>A command that reverses the halted changes: {@code rollback}, {@code revert}, or {@code restore} if those would do too much.
+ *   <li>{@code retry}, if the fault may lie outside of the commits, or if nothing can be reversed.
+ *   <li>{@code rollout next}, which spreads an unproven change, only after a stop or if nothing can be reversed.
  * </ol>
  */
 final class RemedyChoice {
@@ -32,7 +32,7 @@ final class RemedyChoice {
     /** The limit on the commits of one revert. If more remain, the next halt names them. */
     static final int REVERTED_MAX = 50;
 
-    /** The limit on the commands of one kind that each take a part back. */
+    /** The limit on the commands of one kind that each reverse a part. */
     private static final int PARTS_MAX = 3;
 
     private static final Set<Change.Kind> WITHOUT_PASSED_STATE =
@@ -82,13 +82,13 @@ final class RemedyChoice {
             boolean takesBack = !remedies.isEmpty();
             offerRetry(takesBack);
             if (!takesBack && !targets.held().isEmpty()) {
-                remedies.add(commands.next("to go on with the held targets in spite of the failure", halt));
+                remedies.add(commands.next("to go on with the held targets despite the failure", halt));
             }
         }
         return new Chosen(List.copyOf(remedies), note);
     }
 
-    // Taking changes back
+    // Reversing changes
 
     /** A new or moved target has no state to go back to, and its failure says nothing against the commits of the others. */
     private void takeBackSuspects(NavigableSet<Long> passedBefore) {
@@ -98,18 +98,18 @@ final class RemedyChoice {
                 .toList();
         if (sound.isEmpty()) {
             note = targets.failed().get(0).path()
-                    + " is new or moved and has never passed, so no revert mends it; correct its values, or repair the device";
+                    + " is new or moved and has never passed, so no revert can fix it; correct its values, or repair the device";
             return;
         }
         takeBack(sound, RolloutTarget::failedWith, "suspect");
         List<Long> suspects = reverted;
         if (remedies.size() == 1 && !suspects.isEmpty()) {
-            revertAlso("if the held commits like it are bad too, to take all back", suspects, similarHeldCommits());
+            revertAlso("to revert the similar held commits too, if they are also bad", suspects, similarHeldCommits());
         }
         if (!passedBefore.isEmpty() && (!suspects.isEmpty() || remedies.isEmpty())) {
             long earlier = passedBefore.first();
             revertAlso(
-                    "if the harm began earlier, to take " + commands.shortId(earlier) + " back"
+                    "if the harm began earlier, to revert " + commands.shortId(earlier)
                             + (suspects.isEmpty() ? "" : " too"),
                     suspects,
                     Set.of(earlier));
@@ -118,7 +118,7 @@ final class RemedyChoice {
             note = (halt.targets().size() > 1
                             ? "the check covered these targets together, so some may be healthy; "
                             : "")
-                    + "after a revert, a target counts as applied even if it is still ill, so check it again";
+                    + "after a revert, a target counts as applied even if it is still unhealthy, so check it again";
         }
     }
 
@@ -156,15 +156,15 @@ final class RemedyChoice {
         return haltedScripts.contains(List.of(change.author(), change.place()));
     }
 
-    /** Offers the commands that take back some changes of some targets. */
+    /** Offers the commands that reverse some changes of some targets. */
     private void takeBack(List<RolloutTarget> some, Function<RolloutTarget, List<Change>> changes, String noun) {
         SuspectSearch.Suspects found = search.behind(some, changes);
         if (found.sequences().isEmpty()) {
-            note = some.get(0).path() + " has only values with which it has passed before";
+            note = some.get(0).path() + " has only values that it has passed with before";
             return;
         } else if (found.areTooMany()) {
             note = "a target has missed more than " + SuspectSearch.PER_TARGET_MAX
-                    + " commits, too many to revert unread";
+                    + " commits, too many to revert without a review";
             return;
         }
 
@@ -187,7 +187,9 @@ final class RemedyChoice {
         rollBackOrRevert(harmless, noun, harmless.size() < all.size());
         if (hasObjection || remedies.isEmpty()) {
             restoreSources(some, changes);
-            note = hasObjection ? note : "no revert takes these changes back, as after a migration or a prune";
+            note = hasObjection
+                    ? note
+                    : "these changes cannot be reverted, for example because of a migration or a prune";
             note += remedies.isEmpty() ? "; commit correct values" : "";
         }
     }
@@ -203,8 +205,7 @@ final class RemedyChoice {
                     ? others.size() + " of the " + noun + "s"
                     : "the " + (waiting.isEmpty() ? "" : "other ") + noun + (others.size() == 1 ? "" : "s");
             revert(
-                    (waiting.isEmpty() ? "" : "only if the failure remains after that, ") + "to take " + named
-                            + " back",
+                    (waiting.isEmpty() ? "" : "only if the failure remains after that, ") + "to revert " + named,
                     others);
         }
     }
@@ -233,7 +234,7 @@ final class RemedyChoice {
         byNode.values().stream().limit(PARTS_MAX).forEach(remedies::add);
     }
 
-    /** Offers the revert of further commits. The halt could hold that revert alone, so it takes the suspects back too. */
+    /** Offers the revert of further commits. The halt could hold that revert alone, so it reverts the suspects too. */
     private void revertAlso(String purpose, List<Long> suspects, Set<Long> further) {
         NavigableSet<Long> all = SuspectSearch.newestFirst(suspects.stream());
         if (all.addAll(further)
@@ -254,7 +255,7 @@ final class RemedyChoice {
      */
     private void offerRetry(boolean takesBack) {
         if (targets.failed().isEmpty()) {
-            remedies.add(commands.retry("only if these changes are sound, since another target then gets them", halt));
+            remedies.add(commands.retry("only if these changes are safe, since another target then gets them", halt));
             return;
         }
         RolloutTarget first = targets.failed().get(0);

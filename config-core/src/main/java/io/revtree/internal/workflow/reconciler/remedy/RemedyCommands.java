@@ -56,7 +56,7 @@ record RemedyCommands(String reconciler, List<String> branchOption, LedgerRecord
     /** @param undone the commits that have edited the node since */
     Remedy restore(ConfigPath node, long earlier, List<Long> undone) {
         return remedy(
-                "to take back every edit of " + node + " since " + shortId(earlier),
+                "to undo every edit of " + node + " since " + shortId(earlier),
                 undone,
                 Stream.concat(Stream.of("restore", node.toString(), shortId(earlier)), branchOption.stream()));
     }

@@ -53,7 +53,7 @@ record SuspectSearch(LedgerRecords records, Timeline timeline) {
         for (RolloutTarget target : targets.subList(0, Math.min(targets.size(), SEARCHED_MAX))) {
             List<Change> changes = changesOf.apply(target);
             NavigableSet<Long> named = commitsOf(changes.stream());
-            // The values with which a target was added can only be taken back with its addition.
+            // The values with which a target was added can only be reverted with its addition.
             long after = target.pending().since() - (target.isNew() ? 0 : 1);
             Set<Long> found = named.isEmpty() || target.pending().since() == 0
                     ? Set.of()

@@ -43,7 +43,8 @@ final class LedgerView {
 
     /** Returns the view of a caller who may read only a part of the tree. */
     LedgerView restrictedBy(Redaction rights) {
-        return new LedgerView(name, gate, head, problem == null ? null : "it cannot work; an admin sees why", rights);
+        return new LedgerView(
+                name, gate, head, problem == null ? null : "it cannot work; an admin can see why", rights);
     }
 
     String name() {

@@ -15,14 +15,14 @@ public final class PauseText {
         TargetTable.Counts counts = records.targets().counts();
         String resume = "revtree resume " + name;
         if (counts.urgent() > 0 && pause.allowsUrgentCalls()) {
-            resume += "; the calls for a commit that was taken back are not held (" + counts.urgent() + " left)";
+            resume += "; the calls for a commit that was rolled back are not held (" + counts.urgent() + " left)";
         }
         return switch (pause.reason()) {
             case NONE -> null;
             case OPERATOR -> "paused by " + pause.operator() + "; go on with " + resume;
             case FAILURES ->
-                "paused because too many targets failed (" + counts.failures()
-                        + " now); mend the cause, and go on with " + resume;
+                "paused because too many targets failed (" + counts.failures() + " now); fix the cause, and go on with "
+                        + resume;
             case REMOVALS ->
                 "paused instead of removing more than half of the targets (" + counts.removals() + " of "
                         + records.results().size() + " now); restore them or accept that, and go on with " + resume;

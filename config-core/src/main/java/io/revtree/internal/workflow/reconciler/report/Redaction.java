@@ -31,9 +31,9 @@ record Redaction(
         } else if (visible.isAll()) {
             return row.trouble().error();
         } else if (!visible.hasWhole(path)) {
-            return "the error is for those who may read all of the target";
+            return "the error is hidden, because you may not read the whole target";
         } else if (!showsLayers(path, path)) {
-            return "the error is for those who may read all layers of the target";
+            return "the error is hidden, because you may not read all layers of the target";
         }
         Stream<String> given = Stream.concat(
                 Stream.of(row.move().from(), row.move().to()).filter(other -> !other.isEmpty()),
@@ -41,7 +41,7 @@ record Redaction(
                         .map(read -> read.read().path().toString()));
         return given.allMatch(each -> showsWhole(path, each))
                 ? row.trouble().error()
-                : "the error is for those who may read all that the call has read";
+                : "the error is hidden, because you may not read all nodes that the call has read";
     }
 
     /** Returns whether the caller may know all that the calls for a target get from a path. */

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param since the first commit that the target needs a call for
  * @param sinceTime the time since which it has not been applied
- * @param rollback the last commit that took another one back and changed the target; 0 for none
+ * @param rollback the last commit that rolled another one back and changed the target; 0 for none
  */
 public record TargetState(
         String path,

@@ -41,7 +41,7 @@ public final class PauseState {
         return reason != Reason.NONE;
     }
 
-    /** Returns whether the calls that bring a rollback may begin. The brakes on failures and removals let them, since they take the harm back. */
+    /** Returns whether the calls that bring a rollback may begin. The brakes on failures and removals let them, since they remove the harm. */
     public boolean allowsUrgentCalls() {
         return reason == Reason.NONE || reason == Reason.FAILURES || reason == Reason.REMOVALS;
     }
