@@ -107,7 +107,16 @@ class ErrorWordsTest {
         String port = revtree.file("port.json", "{\"port_no\": 1}").toString();
         revtree.run("import", port, "/devices/otl-1/ports/1").fails(1, match);
         revtree.run("diff", "main~1", "main", "/devices/otl-1").fails(1, match);
-        revtree.run("set", "/devices/otl-1/ports/1", "label=x").fails(1, "there is no node /devices/otl-1", match);
+    }
+
+    @Test
+    void setOnAMissingNodePointsToAdd() {
+        revtree.run("set", "/devices/olt-1/ports/100", "label=x")
+                .fails(1, "there is no such node; to create it, use revtree add /devices/olt-1/ports\n");
+        revtree.run("set", "/devices/otl-1/ports/1", "label=x")
+                .fails(
+                        1,
+                        "there is no node /devices/otl-1; did you mean /devices/olt-1? To create it, use revtree add /devices\n");
     }
 
     @Test

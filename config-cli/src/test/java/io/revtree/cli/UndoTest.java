@@ -73,11 +73,11 @@ class UndoTest {
     }
 
     @Test
-    void undoNamesWhatItTakesBack() {
+    void undoNamesWhatItReverses() {
         String id = revtree.run("set", "/devices/olt-1", "vlan=7").commit().substring(0, 12);
-        String what = " back 1 change by tester in commit " + id + ": set /devices/olt-1 vlan\n";
-        assertThat(revtree.run("undo", "--dry-run").err()).startsWith("revtree: would take" + what + "change ");
-        assertThat(revtree.run("undo").err()).isEqualTo("revtree: took" + what);
+        String what = " 1 change by tester in commit " + id + ": set /devices/olt-1 vlan\n";
+        assertThat(revtree.run("undo", "--dry-run").err()).startsWith("revtree: would undo" + what + "change ");
+        assertThat(revtree.run("undo").err()).isEqualTo("revtree: undid" + what);
     }
 
     @Test

@@ -26,11 +26,10 @@ class VocabularyTest {
     private static final Pattern JOINT_OF_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
 
     /** The files with a value that stores hold or that scripts compare, which stays as it was released. */
-    private static final Set<String> WITH_RELEASED_VALUE =
-            Set.of("ProposalRecords.java", "DeadlineLines.java", "format.md");
+    private static final Set<String> WITH_RELEASED_VALUE = Set.of("ProposalRecords.java", "DeadlineLines.java");
 
-    /** The files whose messages are still to be reworded. */
-    private static final Set<String> NOT_REWORDED = Set.of("RemovedNodes.java", "RootProposals.java");
+    /** The file whose message is still to be reworded. */
+    private static final Set<String> NOT_REWORDED = Set.of("RootProposals.java");
 
     @Test
     void noTextForUsersTakesOrPutsAnythingBack() throws IOException {
@@ -51,7 +50,7 @@ class VocabularyTest {
                 ? JOINT_OF_LITERALS
                         .matcher(JAVA_COMMENT.matcher(text).replaceAll(""))
                         .replaceAll("")
-                : text;
+                : text.replace("`taken back`", ""); // the manual quotes the released value
     }
 
     private static List<Path> texts() throws IOException {

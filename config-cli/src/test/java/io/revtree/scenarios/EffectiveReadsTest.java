@@ -199,7 +199,7 @@ class EffectiveReadsTest {
         assertThat(get("ada", "watch?pattern=/&effective=true").body()).contains("no parameter effective");
         assertThat(get("ada", "blame?path=/hosts/a&effective=true&cleared=true").statusCode())
                 .isEqualTo(400);
-        run("ada", "export --dir out --effective").fails(2, "a folder holds own values");
+        run("ada", "export --dir out --effective").fails(2, "a folder holds only each node's own values");
         assertThat(run("ada", "set /hosts/* --where mtu>0 mtu=1").err()).contains("1 node");
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what the shell tells of heirs and of empty lists, on a store and through a server. */
 @Tag("ci")
 class InheritedChangesTest {
-    private static final String GROUP = "= effective change of 3 heirs: /hosts/a, /hosts/b, /hosts/z";
+    private static final String GROUP = "= effective change of 3 inheriting nodes: /hosts/a, /hosts/b, /hosts/z";
     private static final String WARNING = ": an empty list or map cannot override";
 
     @RegisterExtension

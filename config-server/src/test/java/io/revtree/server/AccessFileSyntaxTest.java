@@ -172,7 +172,7 @@ class AccessFileSyntaxTest {
             rules: [{who: ~, read: /**}]                                     | who has no value
             rules: [{who: anna, read: /**}]                                  | anna is not a caller; write token:NAME
             rules: [{who: gruop:corp/a, read: /**}]                          | did you mean group:corp/a?
-            rules: [{who: {token: a}, read: /**}]                            | no space after "token:"
+            rules: [{who: {token: a}, read: /**}]                            | a space after "token:"
             rules: [{who: "token: a", read: /**}]                            | remove the space
             rules: [{who: "token:", read: /**}]                              | has no name
             rules: [{who: "token:*", read: /**}]                             | names have no wildcards
@@ -196,16 +196,16 @@ class AccessFileSyntaxTest {
             rules: [{who: token:a, write: /**, branch: main}]                | did you mean branches?
             rules: [{who: token:a, write: /**, branches: }]                  | branches has no value
             rules: [{who: token:a, write: /**, branches: []}]                | branches is empty
-            rules: [{who: token:a, read: /**, branches: main}]               | branches limits only write
+            rules: [{who: token:a, read: /**, branches: main}]               | branches limits only the right write
             rules: [{who: token:a, read: /, read: /**}]                      | occurs twice
             rules: [{who: token:a, drive: /devices/a}]                       | drive must be a mapping
             rules: [{who: token:a, drive: {}}]                               | drive is empty
             rules: [{who: token:a, drive: {w: []}}]                          | name its targets
             rules: [{who: token:a, drive: {"*": /}}]                         | not the name of a reconciler
-            rules: [{who: token:a, drive: {w: "/devices/{name}"}}]           | has {name} once
-            rules: [{who: "token:{name}{name}", drive: {w: /}}]              | has {name} once
-            rules: [{who: "token:{host}", drive: {w: /}}]                    | has {name} once
-            rules: [{who: "group:ci/{name}", drive: {w: /}}]                 | has {name} once
+            rules: [{who: token:a, drive: {w: "/devices/{name}"}}]           | contain {name} once
+            rules: [{who: "token:{name}{name}", drive: {w: /}}]              | contain {name} once
+            rules: [{who: "token:{host}", drive: {w: /}}]                    | contain {name} once
+            rules: [{who: "group:ci/{name}", drive: {w: /}}]                 | contain {name} once
             rules: [{who: "token:{name}", drive: {w: "/devices/a{name}"}}]   | one whole key
             rules: [{who: "token:{name}", drive: {w: "/devices/{id}"}}]      | the only placeholder
             rules: [{who: "token:{name}", drive: {w: "/{name}"}}]            | could match a field

@@ -67,7 +67,7 @@ class PageRightsIT {
 
             network.enforce(Map.of("rita", List.of(Grant.reading(OWN + "/ports/**"))));
             rita.reload();
-            rita.find(".key-only", "a part of this tree");
+            rita.find(".key-only", "only your part of this tree");
             assertThat(texts(rita, ".children a")).containsExactly("devices 1");
             rita.find(".children a").click();
             rita.find(".rows", "only some nodes below it");

@@ -182,7 +182,7 @@ class ProposalsTest {
                 .proposals();
 
         assertRefused(Reason.FORBIDDEN, "role write", () -> reader.approve(id, network.change(id), 0));
-        assertRefused(Reason.FORBIDDEN, "may not read all", () -> network.approve("blind", id));
+        assertRefused(Reason.FORBIDDEN, "may not read the whole change", () -> network.approve("blind", id));
         assertRefused(Reason.FORBIDDEN, "lacks the right", () -> network.approve("other", id));
         assertThat(network.approve("exact", id).approvalsMissing()).isZero();
     }

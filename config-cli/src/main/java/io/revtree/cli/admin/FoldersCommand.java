@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
         name = "folders",
         description = {
             "List the folders of files that the tree remembers, or forget one.",
-            "Each line names a commit that prunes keep as the base of a folder: that of its last apply to a branch, or"
-                    + " that of an export which has not been applied yet."
+            "Each line names the base of a folder: the commit of its last apply to a branch, or of an export that"
+                    + " has not been applied yet. A prune keeps these commits."
         },
         footer = {"", "Examples:", "  revtree folders", "  revtree folders --forget config"})
 public final class FoldersCommand extends StoreCommand {

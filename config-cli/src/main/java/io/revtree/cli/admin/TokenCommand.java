@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Create and print a token for revtree serve, or revoke one with -d.",
             "The file keeps only a hash of it. A new token replaces the earlier one of the same name. The command calls"
-                    + " no server; those that use the file notice at once."
+                    + " no server; servers that use the file see the change at once."
         },
         footer = {
             "",
@@ -43,14 +43,15 @@ public final class TokenCommand extends Subcommand {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..1",
-            description = "Who uses the token, and is the author of the commits that it makes.")
+            description = "The user of the token, who is recorded as the author of its commits.")
     private @Nullable String name;
 
     @Option(
             names = "--role",
             paramLabel = "ROLE",
-            description = "What the token allows: read, write, or admin, which includes the store itself; by default"
-                    + " read.")
+            description =
+                    "The role of the token: read, write, or admin, which includes direct access to the store; by default"
+                            + " read.")
     private String role = "read";
 
     @Option(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List the commits that wait for a confirmation, the earliest deadline first.",
             "Each line has the id, the time that is left, the branch, the author and the message. Afterwards, commits"
-                    + " that are overdue are taken back."
+                    + " that are overdue are rolled back."
         },
         footer = {"", "Examples:", "  revtree unconfirmed", "  revtree unconfirmed --wait 3f9a0c"})
 public final class UnconfirmedCommand extends DeadlineCommand {
@@ -39,14 +39,14 @@ public final class UnconfirmedCommand extends DeadlineCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "COMMIT",
-            description = "The id of one commit, which may also be confirmed or taken back already.")
+            description = "The id of one commit, which may also be confirmed or rolled back already.")
     private @Nullable String commit;
 
     @Option(
             names = "--wait",
             description =
                     "Wait until COMMIT is decided, as in --wait 3f9a0c. The exit code is 0 if it is confirmed, and 1 if it"
-                            + " is taken back.")
+                            + " is rolled back.")
     private boolean waits;
 
     @Option(names = "--json", description = "Print a JSON object for each commit.")

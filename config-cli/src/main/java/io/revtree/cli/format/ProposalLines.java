@@ -23,11 +23,15 @@ public final class ProposalLines {
                 Text.plain(proposal.proposer()),
                 Text.plain(proposal.branch()),
                 Text.plain(proposal.into()),
-                Text.plain(proposal.title()) + status("\t", proposal));
+                Text.plain(proposal.title()) + status("\t", proposal, style.isForReader()));
     }
 
-    private static String status(String separator, Proposal proposal) {
+    /** A column in a pipe gets the released words, which scripts may compare. */
+    private static String status(String separator, Proposal proposal, boolean isForReader) {
         Proposal.Status status = proposal.status();
+        if (isForReader && status == Proposal.Status.TAKEN_BACK) {
+            return separator + "rolled back";
+        }
         return status == null
                 ? ""
                 : separator + status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -60,7 +64,7 @@ public final class ProposalLines {
     public static String end(Proposal proposal) {
         CommitId commit = proposal.commit();
         return Text.plain(proposal.state().name().toLowerCase(Locale.ROOT) + " by " + proposal.endedBy()
-                + (commit == null ? "" : " as commit " + CommitLines.shortId(commit)) + status(", ", proposal)
+                + (commit == null ? "" : " as commit " + CommitLines.shortId(commit)) + status(", ", proposal, true)
                 + (proposal.reason() == null ? "" : ": " + proposal.reason()));
     }
 }

@@ -40,7 +40,7 @@ public final class EffectiveOption {
         boolean mayBeHidden = TreeState.isPartial(own.commit());
         if (mayBeHidden || isSet(own.effective(), path, field)) {
             note.accept(Text.plain(field) + (mayBeHidden ? " can be" : " is")
-                    + " inherited, but only a node's own values count here; add --effective");
+                    + " inherited, and only own values count here; add --effective");
         }
     }
 

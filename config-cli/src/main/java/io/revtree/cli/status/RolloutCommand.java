@@ -125,7 +125,7 @@ public final class RolloutCommand extends ReconcilerCommand {
     private void now(TreeConnection tree, Output out) {
         FreedTargets targets = tree.service().reconcilers().free(name, Objects.requireNonNullElse(path, "/"));
         note(Text.count(targets.freed(), "held target is", "held targets are") + " free"
-                + (targets.commits().isEmpty() ? "" : "; these commits come along:"));
+                + (targets.commits().isEmpty() ? "" : "; this sends these commits:"));
         try (Table table = new Table(out, "COMMIT", "AUTHOR", "MESSAGE")) {
             for (CommitId id : targets.commits()) {
                 Commit commit = tree.at(id.toString()).commit();

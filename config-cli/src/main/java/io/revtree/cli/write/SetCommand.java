@@ -121,6 +121,11 @@ public final class SetCommand extends FieldsCommand {
     }
 
     @Override
+    protected boolean suggestsAdd() {
+        return !where.isGiven();
+    }
+
+    @Override
     protected String conflictRemedy() {
         return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictRemedy();
     }

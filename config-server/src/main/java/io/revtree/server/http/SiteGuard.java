@@ -39,7 +39,8 @@ public record SiteGuard(Set<String> hosts, Set<String> origins) {
         if (origin != null && !isOwn(origin, request) && !origins.contains(origin)) {
             throw new Refusal(
                     Reason.FORBIDDEN,
-                    "pages of " + origin + " may not call this server; to allow them, start it with --origin " + origin);
+                    "pages of " + origin + " may not call this server; to allow them, start it with --origin "
+                            + origin);
         }
     }
 

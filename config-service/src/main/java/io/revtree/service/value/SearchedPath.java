@@ -265,7 +265,7 @@ final class SearchedPath {
         return new SecretException(
                 null,
                 new FieldPath(unselected)
-                        + " is or contains a secret, and a search cannot compare sealed values; search by other fields,"
+                        + " is a secret or contains one, and a search cannot compare sealed values; search by other fields,"
                         + " or with the value null for an unset secret");
     }
 

@@ -184,7 +184,7 @@ class YamlFormsTest {
     @Test
     void anAliasMeansTheAnchorOfItsNameThatBeganLast() {
         assertReads("{a: &x [&x 1], b: *x}", FREE, "{'a':[1],'b':1}");
-        assertRefused("{a: &x 1, b: &x [*x]}", FREE, "no anchor &x ends before");
+        assertRefused("{a: &x 1, b: &x [*x]}", FREE, "no anchor &x is complete before");
     }
 
     @Test

@@ -262,7 +262,7 @@ class YamlTest {
                         .addDevices(device("c").setVlan(8).setVendor("v"))
                         .build());
         assertRefused("name: *a", Network.getDescriptor(), "line 1, column 7: no anchor &a");
-        assertRefused("devices: &a [*a]", Network.getDescriptor(), "no anchor &a ends before");
+        assertRefused("devices: &a [*a]", Network.getDescriptor(), "no anchor &a is complete before");
         assertRefused("<<: 5", Network.getDescriptor(), "<< takes a mapping");
         assertRefused(
                 "devices:\n- &a {vlan: x}\n- *a", Network.getDescriptor(), "line 2, column 13, $.devices[0].vlan");

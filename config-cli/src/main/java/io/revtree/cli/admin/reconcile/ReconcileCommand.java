@@ -285,10 +285,9 @@ public final class ReconcileCommand extends ServiceCommand {
                 .filter(schema.references()::containsKey)
                 .toList();
         if (readsReferences && !layers.isEmpty()) {
-            note(
-                    "--refs also reads the layers in " + String.join(", ", layers)
-                            + ", so a change of a layer calls every target that inherits from it;"
- + " targets get their inherited values without --refs");
+            note("--refs also reads the layers in " + String.join(", ", layers)
+                    + ", so a change of a layer calls every target that inherits from it;"
+                    + " targets get their inherited values without --refs");
         }
     }
 

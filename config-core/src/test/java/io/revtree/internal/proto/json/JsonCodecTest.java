@@ -353,7 +353,8 @@ class JsonCodecTest {
                 "{\"type\": \"a\",\n\"category\": \"b\"}",
                 "line 2, $.category of sample.wellknown.Pump: the field type is given twice");
         assertRefused(Pump.getDefaultInstance(), "{\"type\": \"a\", \"@unknown\": \"CgFi\"}", "$.type", "given twice");
-        assertRefused(Everything.getDefaultInstance(), "{\"name\": \"a\", \"code\": 5}", "$.code", "beside name");
+        assertRefused(
+                Everything.getDefaultInstance(), "{\"name\": \"a\", \"code\": 5}", "$.code", "together with name");
         assertRefused(
                 Everything.getDefaultInstance(),
                 "{\"nested\":\n{\"a_string\": \"a\", \"a_string\": \"b\"}}",
