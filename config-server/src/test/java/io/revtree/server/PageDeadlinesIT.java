@@ -32,7 +32,7 @@ class PageDeadlinesIT {
             network.root.with(ben.message("<i>Retire</i>")).remove("/devices/olt-02");
             browser.find(".deadline", "<i>Retire</i>");
             browser.find("button[aria-label^='Roll back: Set vlan']").click();
-            browser.find(".deadline.rolled-back", "rolled back by anna");
+            browser.find(".deadline.rolled-back", "Rolled back by anna");
             assertThat(network.root
                             .refresh()
                             .get("/devices/olt-01", Device.class)

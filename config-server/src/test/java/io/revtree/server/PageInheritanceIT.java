@@ -282,7 +282,7 @@ class PageInheritanceIT {
                 willi.fill("mtu", "1400");
                 willi.fill("firmware", "24.10.3");
                 willi.preview();
-                willi.find("dialog .heir-changes", "the same change in 2 heirs");
+                willi.find("dialog .heir-changes", "the same change in 2 nodes");
                 willi.find("dialog button.main", "Propose change").click();
                 assertThat(willi.find(".review .heir-changes").getText())
                         .contains("of 3 nodes", "the same change in 2 nodes", "/hosts/lab-1")

@@ -117,7 +117,7 @@ class PageReconcilersIT {
 
             root.add("/adapters", Adapter.newBuilder().setId("unused").build());
             browser.find("nav a", "History").click();
-            browser.find(".log li:nth-child(3) .mark", "arrived");
+            browser.find(".log li:nth-child(3) .mark", "applied");
             assertThat(browser.find(".log li:first-child .marks").getText()).isEqualTo("no target");
             assertThat(browser.find(".log li:nth-child(2) .marks", "1 failing").getText())
                     .contains("0 of 1");
@@ -172,14 +172,16 @@ class PageReconcilersIT {
             root.confirmations().rollback("main");
 
             logIn(browser, Role.READ, "/log");
-            browser.find(".log li:first-child .mark", "arrived");
+            browser.find(".log li:first-child .mark", "applied");
+            assertThat(browser.find(".log li:first-child").getText())
+                    .containsPattern("Rollback of \\w{12}: rolled back by ");
             browser.find(".log li:nth-child(2) .mark", "rolled back");
             assertThat(browser.violations()).isEmpty();
 
             browser.find(".log li:nth-child(2) .commit").click();
             assertThat(browser.find(".delivery", "rolled back").getText())
                     .contains(push.name())
-                    .doesNotContain("arrived");
+                    .doesNotContain("applied to");
             browser.find(".delivery a", "See the rollback commit").click();
             browser.find(".delivery", "applied to 1 of 1 target");
         }

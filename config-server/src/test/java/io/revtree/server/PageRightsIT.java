@@ -70,7 +70,7 @@ class PageRightsIT {
             rita.find(".key-only", "only your part of this tree");
             assertThat(texts(rita, ".children a")).containsExactly("devices 1");
             rita.find(".children a").click();
-            rita.find(".rows", "only some nodes below it");
+            rita.find(".rows", "only the key");
             rita.find(".rows .item", "olt-01").click();
             rita.find(".key-only", "only some nodes below it");
             assertThat(texts(rita, CONTROLS)).isEmpty();

@@ -159,7 +159,7 @@ class PageSecretsIT {
             browser.find(".steps", "password secret changed");
             assertOnlyBadgesIn(browser);
             toggle(browser, "Reveal password");
-            browser.find(".unrevealed", "spoiled");
+            browser.find(".unrevealed", "damaged");
 
             browser.find(".log li:nth-child(2) .then").click();
             browser.find("main tr", "differs now");

@@ -243,7 +243,7 @@ class PageTableIT {
             browser.go("/tree/devices");
             tick(browser, "this page");
             browser.find(".tools button", "Select all that match").click();
-            browser.find(".notice", "too many nodes");
+            browser.find(".notice", "Too many nodes");
 
             browser.go("/tree/devices?key=d-0");
             tick(browser, "this page");
