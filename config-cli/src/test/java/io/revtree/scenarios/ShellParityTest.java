@@ -358,7 +358,9 @@ class ShellParityTest {
             out = out.replaceAll("(?m)^[0-9a-f]{64}$", "<commit>");
         }
         String err = result.err()
-                .replaceAll("(?<=will be rolled back in |rolled back (by \\w{1,20} )?in commit |]\\n  revtree revert )\\w+", "<new>")
+                .replaceAll(
+                        "(?<=will be rolled back in |rolled back (by \\w{1,20} )?in commit |]\\n  revtree revert )\\w+",
+                        "<new>")
                 .replace(own.toString(), "$DIR")
                 .replaceAll(Pattern.quote(folder.toString()) + "\\S*", "<file>");
         return new Effects(result.code(), out, err, files(own), moved);

@@ -34,7 +34,7 @@ public enum AdviceCode {
     LOCKS_OUT_PROGRAMS("Programs of an earlier release, or with the previous schema, cannot use the new one."),
     OUTDATES_COPIES("Exported folders or other branches do not fit the new schema."),
     NO_EFFECT("The schema declares rules or merge keys that are switched off."),
-    MIGRATION_STEP("A step of a migration is skipped, is repeated, cannot be taken back, or publishes its values.");
+    MIGRATION_STEP("A step of a migration is skipped, is repeated, cannot be reversed, or publishes its values.");
 
     /** The codes that only the reader of a file can find, since the edits no longer show them. */
     public static final Set<AdviceCode> OF_READERS = Set.of(ALTERS_VALUE, IGNORES_INPUT, MISREADS_TABLE, NULL_AS_TEXT);
