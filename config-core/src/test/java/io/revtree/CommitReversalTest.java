@@ -3,8 +3,11 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.check.secrets.CommitKeys;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.CommitReversal;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.KvStore;
 import java.util.stream.Stream;
@@ -25,9 +28,11 @@ class CommitReversalTest {
     }
 
     private Tree reverted(String head, String... revisions) {
+        CommitObject onto = repository.find(head);
         return CommitReversal.of(
                         repository, Stream.of(revisions).map(repository::find).toList())
-                .applyTo(repository.find(head));
+                .applyTo(repository.tree(onto), onto.schema(), onto, CommitKeys.NONE, ThreeWayMerge.UNDECIDED)
+                .hash();
     }
 
     @Test

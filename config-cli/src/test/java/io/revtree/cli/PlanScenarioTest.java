@@ -130,7 +130,7 @@ class PlanScenarioTest {
             assertThat(refused.code()).isOne();
             assertThat(refused.out()).isEqualTo("~ /devices/a vlan: 1 -> 2\n");
             assertThat(refused.changeId()).isNotEqualTo(planned);
-            assertThat(refused.err()).contains("change.plan no longer holds", "plan again");
+            assertThat(refused.err()).contains("change.plan is out of date", "plan again");
         }
         assertThat(head()).isEqualTo(hotfix);
 

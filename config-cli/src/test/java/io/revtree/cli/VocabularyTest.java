@@ -28,15 +28,12 @@ class VocabularyTest {
     /** The files with a value that stores hold or that scripts compare, which stays as it was released. */
     private static final Set<String> WITH_RELEASED_VALUE = Set.of("ProposalRecords.java", "DeadlineLines.java");
 
-    /** The file whose message is still to be reworded. */
-    private static final Set<String> NOT_REWORDED = Set.of("RootProposals.java");
-
     @Test
     void noTextForUsersTakesOrPutsAnythingBack() throws IOException {
         List<String> found = new ArrayList<>();
         for (Path file : texts()) {
             String name = file.getFileName().toString();
-            if (!WITH_RELEASED_VALUE.contains(name) && !NOT_REWORDED.contains(name)) {
+            if (!WITH_RELEASED_VALUE.contains(name)) {
                 SYNONYM.matcher(words(file)).results().forEach(match -> found.add(name + ": " + match.group()));
             }
         }

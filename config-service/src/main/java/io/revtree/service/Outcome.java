@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param violations the first violations that would prevent the commit of a dry run
  * @param violationCount the number of all violations
  * @param changeId the id of the change of a dry run; null for other writes, and while there are conflicts
- * @param undone the commit that an undo takes back; null for other writes
+ * @param undone the commit that an undo reverses; null for other writes
  * @param result the node that {@link WriteOptions#result() the option result} names, as a dry run would leave it; null if it would be absent
  * @param deadline the state of the commit's {@link WriteOptions#deadline() deadline}; null if the commit does not wait for a confirmation
  * @param proposal the proposal that the write has opened or landed; null for other writes
- * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write
+ * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks reverse a part of this write
  * @param reach the targets that a dry run would make due, for each reconciler of the branch; none while there are conflicts
  * @param selection the nodes that an edit with conditions has selected; null for other writes
  * @param heirs the changes of inherited values in a dry run or a review; null if there are none, and while there are conflicts

@@ -207,7 +207,7 @@ class ProposedWriteTest {
 
         assertRefused(
                 Reason.PROPOSAL_CONFLICT,
-                "was taken back",
+                "was rolled back",
                 () -> network.as("anna").land(1, null, 0));
         assertThat(network.vlan(PROTECTED)).isEqualTo(1);
     }

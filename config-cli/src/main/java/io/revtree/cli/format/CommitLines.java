@@ -3,13 +3,12 @@ package io.revtree.cli.format;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.cli.terminal.Style;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.TreeState;
 import io.revtree.service.text.Text;
 
 /** Formats a commit as one line, whose columns are separated by tabs. */
 public final class CommitLines {
-
-    private static final int SHORT_DIGITS = 12;
 
     /** The column for a fact that the reader may not know. */
     private static final String HIDDEN = "-";
@@ -23,7 +22,7 @@ public final class CommitLines {
 
     /** Returns the first 12 digits of an id. */
     public static String shortId(CommitId id) {
-        return id.toString().substring(0, SHORT_DIGITS);
+        return Bridge.shortId(id);
     }
 
     /** Returns whether the reader may see nothing of a commit's change, and so neither its author nor its time. */

@@ -228,8 +228,7 @@ final class DirectoryInput implements ImportInput {
                 .map(child -> ", such as " + place.path().field(child.name()))
                 .findFirst()
                 .orElse("");
-        return new CommandFault(
-                place.path() + " is not a container with keys; give one behind the directory" + example);
+        return new CommandFault(place.path() + " is not a container with keys; name one after the directory" + example);
     }
 
     /** Adds the key fields that only the name of a file has, and returns the key as a path has it. */

@@ -83,7 +83,7 @@ public final class ImportCommand extends CommitCommand {
             description = "The node to replace or to add, or a container whose children FILE lists; by default /.")
     private @Nullable String path;
 
-    @Option(names = "--at-path", paramLabel = "PATH", description = "The same as PATH behind FILE.")
+    @Option(names = "--at-path", paramLabel = "PATH", description = "The same as PATH.")
     private @Nullable String atPath;
 
     @Option(
@@ -93,9 +93,7 @@ public final class ImportCommand extends CommitCommand {
                     "json, yaml or csv; by default that of the ending .yaml, .yml, .csv or .tsv, and json for others.")
     private @Nullable String format;
 
-    @Option(
-            names = "--append",
-            description = "Add the rows of a table behind the children of a container that has no keys.")
+    @Option(names = "--append", description = "Append the rows of a table to a container that has no keys.")
     private boolean appends;
 
     @Mixin
@@ -112,7 +110,7 @@ public final class ImportCommand extends CommitCommand {
     @Override
     protected void run(Output out) {
         if (path != null && atPath != null) {
-            throw usage("give the path once, behind FILE or with --at-path");
+            throw usage("give the path once, after FILE or with --at-path");
         }
         String place = place();
         extension.check();

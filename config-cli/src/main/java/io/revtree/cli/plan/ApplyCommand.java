@@ -88,8 +88,8 @@ public final class ApplyCommand extends CommitCommand {
             });
         } catch (UnexpectedChangeException e) {
             throw new CommandFault(
-                    source + " no longer holds, since the tree or the base of its folder has changed; nothing was"
-                            + " committed. The change as it would be now is printed; plan again",
+                    source + " is out of date, since the tree or the base of its folder has changed; nothing was"
+                            + " committed. The current change is printed; plan again",
                     e);
         }
     }
@@ -134,7 +134,7 @@ public final class ApplyCommand extends CommitCommand {
 
     @Override
     protected String conflictRemedy() {
-        return files == null ? source + " no longer holds; plan again" : FolderOptions.ADVICE;
+        return files == null ? source + " is out of date; plan again" : FolderOptions.ADVICE;
     }
 
     @Override

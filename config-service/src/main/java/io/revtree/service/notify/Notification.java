@@ -4,6 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import io.revtree.CommitId;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.status.RolloutHalt;
 import java.net.URI;
 import java.time.Instant;
@@ -21,7 +23,6 @@ public final class Notification {
     private static final int ROLLOUTS_MAX = 100;
     private static final int SUSPECTS_MAX = 3;
     private static final int COMMAND_CHARS_MAX = 800;
-    private static final int SHORT_ID_DIGITS = 12;
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     private final String type;
@@ -170,7 +171,7 @@ public final class Notification {
         for (JsonElement each : data.has("suspects") ? data.getAsJsonArray("suspects") : new JsonArray()) {
             JsonObject suspect = each.getAsJsonObject();
             text.append(" · suspect ")
-                    .append(suspect.get("commit").getAsString(), 0, SHORT_ID_DIGITS)
+                    .append(Bridge.shortId(CommitId.parse(suspect.get("commit").getAsString())))
                     .append(" by ")
                     .append(suspect.get("author").getAsString())
                     .append(": ")

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     with a base can have one
  * @param ignoresRules whether the rules of the tree refuse nothing. A server allows this to admins only
  * @param keepsViolations whether changed rules are accepted although the data violates them. A server allows this to admins only
- * @param deadline when the commit is taken back unless it is confirmed; null for never
+ * @param deadline when the commit is rolled back unless it is confirmed; null for never
  * @param passage the way to protected paths
  * @param failOn the advice that refuses the commit. A dry run returns it like any other
  * @param input the facts about the texts of the write, for its advice

@@ -110,7 +110,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
             String into, CommitId start, WriteOptions options, BiFunction<String, WriteOptions, Outcome> write) {
         if (options.ignoresRules() || options.keepsViolations()) {
             throw RequestException.malformed(
-                    "a proposal lands only within the rules; leave out the exception from them");
+                    "a proposal cannot ignore the tree's rules; leave out --ignore-rules or --keep-violations");
         }
         Entry.Builder entry = entry(into, options.deadline());
         // The id of a change names its branch, and hooks belong to one. So the target judges first.
@@ -153,7 +153,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         String title = titleOf(commit.message());
         Entry opened = records.open(draft, title.isBlank() ? "change " + into : title, commit.id());
         if (opened == null) {
-            throw new ContentionException("the write took so long that its proposal was given up; try again");
+            throw new ContentionException("the write took too long, so its proposal was dropped; try again");
         }
         return outcome.of(shown(opened));
     }

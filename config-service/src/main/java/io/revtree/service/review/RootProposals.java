@@ -284,7 +284,7 @@ public final class RootProposals implements Proposals {
         return message.toString();
     }
 
-    /** Answers the landing of a proposal that has ended. Its approvals are used up, also if its commit was taken back. */
+    /** Answers the landing of a proposal that has ended. Its approvals are used up, also if its commit was rolled back. */
     private Outcome landAgain(ProposalView view, @Nullable ChangeId expect) {
         Entry entry = view.entry();
         if (entry.getState() == Entry.State.REJECTED) {
@@ -299,7 +299,7 @@ public final class RootProposals implements Proposals {
                 || state == DeadlineStatus.State.TAKING_BACK
                 || state == DeadlineStatus.State.TAKEN_BACK) {
             throw StoredProposals.conflict("proposal " + entry.getId()
-                    + " has landed, and its commit was taken back; propose the change again");
+                    + " has landed, and its commit was rolled back; propose the change again");
         }
         // A caller who has lost the first answer must still learn that the commit needs a confirmation.
         return Outcome.UNCHANGED.of(view.proposal()).waiting(state == DeadlineStatus.State.WAITING ? status : null);

@@ -66,8 +66,7 @@ record Advising(RootService service, RootHead head, ConfigBranch branch) {
             }
         }
         throw new ContentionException(
-                "the change was another one each time that its advice was checked, as when others keep"
-                        + " changing the same nodes; nothing was committed, so try again");
+                "others kept changing the same nodes while the advice was checked; nothing was committed, try again");
     }
 
     Outcome ofWrite(Write write, Outcome outcome, PreviewProbe probe, WriteOptions options) {

@@ -100,7 +100,7 @@ final class RootHead extends SnapshotState implements TreeHead {
         refuseResult(options);
         if (options.passage() == Passage.PROPOSAL && options.deadline() != null) {
             throw RequestException.malformed(
-                    "a folder cannot be proposed with a deadline, since its base would be lost; leave out one of them");
+                    "a folder cannot be proposed with a deadline, since its base would be lost; leave out the proposal or the deadline");
         }
         CommitOptions rights = guard(options);
         FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
@@ -193,7 +193,7 @@ final class RootHead extends SnapshotState implements TreeHead {
     public Outcome write(Write write, WriteOptions options) {
         if (options.result() != null
                 && !(options.isDryRun() && write instanceof Write.Edits edits && edits.base() != null)) {
-            throw RequestException.malformed("result shows edits as they are merged; give base and dry_run too");
+            throw RequestException.malformed("result needs base and dry_run; give both");
         }
         CommitOptions rights = guard(options);
         if (isProposing(options)) {

@@ -20,8 +20,6 @@ final class Undoing implements UndoEdits {
     static final String MAY_BE_PRUNED =
             "the commit that changed it last may have been pruned; use restore to return to an earlier state";
 
-    private static final int SHORT_ID_DIGITS = 12;
-
     private final ConfigRoot root;
     private final ConfigSnapshot head;
     private final String path;
@@ -125,6 +123,6 @@ final class Undoing implements UndoEdits {
     }
 
     static String shortId(Commit commit) {
-        return commit.id().toString().substring(0, SHORT_ID_DIGITS);
+        return Bridge.shortId(commit.id());
     }
 }

@@ -81,7 +81,7 @@ public final class TableImport {
         }
         this.header = new TableHeader(table, place, types, schema, (problem, column) -> fault(top, column, problem));
         if (header.pathColumn() < 0 && !place.isContainer()) {
-            throw new InputException(path + " is not a container; name the container of the rows behind " + name
+            throw new InputException(path + " is not a container; name the container of the rows after " + name
                     + ", or give them a column " + TableColumn.PATH);
         }
         this.paths = attempt(top, -1, () -> new RowPaths(state, place, header, appends));

@@ -165,6 +165,6 @@ public final class MigrateCommand extends ServiceCommand {
         }
         return violations.stream().anyMatch(violation -> violation.rule().equals("migration"))
                 ? "Fix the data first, or give the new values with --map FIELD:OLD=NEW"
-                : "Mend the data first, or give --keep-violations";
+                : "Fix the data first, or give --keep-violations";
     }
 }

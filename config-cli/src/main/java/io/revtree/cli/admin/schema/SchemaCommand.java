@@ -278,6 +278,6 @@ public final class SchemaCommand extends ServiceCommand {
                 ? "Sealing anew needs the key " + Keyring.idOf(oldKey)
                         + (address() instanceof StoreAddress ? ": give its file" : ": start the server")
                         + " with --key-file. If that key is lost, give --keep-violations, and set the secrets again"
-                : "Mend the data first, or give --keep-violations";
+                : "Fix the data first, or give --keep-violations";
     }
 }

@@ -71,15 +71,6 @@ public final class CommitReversal {
     }
 
     /**
-     * Returns the hashed tree that the revert would give on a stored commit, for a writer without private keys. Hooks and checks do not run.
-     * Throws as the other {@code applyTo} does.
-     */
-    public Tree applyTo(CommitObject head) {
-        return applyTo(repository.tree(head), head.schema(), head, CommitKeys.NONE, ThreeWayMerge.UNDECIDED)
-                .hash();
-    }
-
-    /**
      * Undoes the commits in the tree of a head. The parameters are those of {@link CommitPatch#applyTo}.
      *
      * @throws MergeConflictException if conflicts are left; with several commits, each conflict names its commit

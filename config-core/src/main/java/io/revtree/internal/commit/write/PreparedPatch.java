@@ -22,8 +22,6 @@ import java.util.stream.Collectors;
 /** The revert of some commits, or the cherry-pick of one, on a branch. Thread-safe if the function that decides conflicts is. */
 public final class PreparedPatch implements PreparedCommit {
 
-    private static final int SHORT_ID_DIGITS = 12;
-
     /** The shape of {@link CommitPatch#applyTo}. */
     private interface TreePatch {
         Tree applyTo(
@@ -63,7 +61,7 @@ public final class PreparedPatch implements PreparedCommit {
         String named = commits.size() == 1
                 ? revisions.get(0)
                 : commits.stream()
-                        .map(commit -> commit.id().toString().substring(0, SHORT_ID_DIGITS))
+                        .map(commit -> CommitObject.shortId(commit.id()))
                         .collect(Collectors.joining(" "));
         List<BlobId> parents = commits.stream()
                 .map(commit -> Objects.requireNonNull(commit.firstParent()))

@@ -278,7 +278,7 @@ final class DeadlineRequests implements Confirmations {
                 ? ""
                 : waiting.stream()
                         .limit(LISTED_MAX)
-                        .map(entry -> id(entry).toString().substring(0, 12) + " (" + entry.getAuthor() + ": "
+                        .map(entry -> CommitObject.shortId(id(entry).blob()) + " (" + entry.getAuthor() + ": "
                                 + DeadlineRecords.line(subject(entry), 50) + ")")
                         .collect(Collectors.joining(
                                 ", ", "; name one of ", waiting.size() > LISTED_MAX ? " and others" : ""));

@@ -289,7 +289,7 @@ final class RollbackTree implements RollbackCursor.Result {
     private void listIfOfTarget(Conflict conflict, CommitObject winner) {
         if (isOfTarget(conflict)) {
             overwritten.add((conflict.path() + " " + conflict.field()).strip() + " ("
-                    + winner.id().toString().substring(0, 12) + " by " + winner.author() + ")");
+                    + CommitObject.shortId(winner.id()) + " by " + winner.author() + ")");
         }
     }
 

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.reconciler.remedy;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.settings.OptionList;
@@ -22,11 +23,10 @@ import java.util.stream.Stream;
  */
 record RemedyCommands(String reconciler, List<String> branchOption, LedgerRecords records, Timeline timeline) {
 
-    private static final int SHORT_ID_DIGITS = 12;
     private static final String ROLLBACK = "rollback";
 
     String shortId(long sequence) {
-        return id(sequence).toString().substring(0, SHORT_ID_DIGITS);
+        return CommitObject.shortId(id(sequence).blob());
     }
 
     private CommitId id(long sequence) {

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.reconciler.report;
 
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.plan.Change;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record OpenWaveText(
         LedgerRecords records, WaveClock clock, @Nullable Timeline timeline) {
-
-    private static final int SHORT_ID_DIGITS = 12;
 
     /** Returns a text such as {@code wave 1 of roll-out 7, which soaks until …}, given the open roll-outs. */
     String of(List<Rollout> open) {
@@ -74,7 +73,7 @@ record OpenWaveText(
         return "; that target is failing"
                 + (state == null
                         ? ""
-                        : " with commit " + state.commit().id().toString().substring(0, SHORT_ID_DIGITS))
+                        : " with commit " + CommitObject.shortId(state.commit().id()))
                 + ", and a correction ends the wave at once";
     }
 
