@@ -1,0 +1,1 @@
+defaults: {mtu: 1500, dns: [ns1, ns2], password: hunter2}
