@@ -36,9 +36,13 @@ public final class ProposalBranches {
         }
     }
 
-    /** Returns the ids of the open proposals that others have made of a branch. The served branch is everybody's, and has none. */
+    /**
+     * Returns the ids of the open proposals that others have made of a branch. The served branch is everybody's, and has none. A command
+     * without a server opens the tree on the branch that it writes, so main takes that part there.
+     */
     public static List<Long> ofOthers(ConfigRoot root, Permit permit, String branch) {
-        return branch.equals(root.name())
+        String shared = permit.caller().name().isEmpty() ? "main" : root.name();
+        return branch.equals(shared)
                 ? List.of()
                 : viewsOfOthers(root, ProposalOpener.named(root, permit), branch).stream()
                         .map(view -> view.entry().getId())
