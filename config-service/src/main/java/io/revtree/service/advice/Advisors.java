@@ -1,8 +1,9 @@
 package io.revtree.service.advice;
 
 import io.revtree.service.request.Advice;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -51,7 +52,8 @@ public final class Advisors {
 
     /** Returns the advice about a write, beginning with that about its input. */
     public static List<Advice> of(AdvisedWrite write) {
-        List<Advice> all = new ArrayList<>(write.options().input().advice());
+        // A review can find advice anew that its proposal has stored.
+        Set<Advice> all = new LinkedHashSet<>(write.options().input().advice());
         for (Function<AdvisedWrite, Stream<Advice>> advisor : ALL) {
             try {
                 all.addAll(advisor.apply(write).limit(ADVICE_MAX).toList());
@@ -63,6 +65,6 @@ public final class Advisors {
                 LOG.debug("An advisor has failed", e);
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 }

@@ -70,7 +70,7 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
     WriteOptions mergeOptions(int changesMax) {
         boolean isAsProposed = entry.getHead().equals(StoredProposals.text(diff.head()));
         List<Advice> advice = isAsProposed && entry.getAdviceCount() > 0 && isAllReadable()
-                ? StoredProposals.advice(entry)
+                ? StoredProposals.advice(entry, permit)
                 : List.of();
         return new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
                 .confirming(StoredProposals.deadline(entry))

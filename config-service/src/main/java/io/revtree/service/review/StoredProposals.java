@@ -7,6 +7,7 @@ import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.InputAdvice;
 import io.revtree.proposal.ProposalRecords;
 import io.revtree.service.Review;
+import io.revtree.service.access.Permit;
 import io.revtree.service.request.Advice;
 import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.RequestException;
@@ -32,6 +33,9 @@ final class StoredProposals {
             AdviceCode.PLAIN_HISTORY,
             AdviceCode.MIGRATION_STEP);
 
+    /** The advice that only the request shows, and whose texts name layers and their values. */
+    private static final Set<AdviceCode> OF_LAYERS = Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED);
+
     private StoredProposals() {}
 
     /** Returns the refusal of a request that needs an open proposal. */
@@ -48,7 +52,8 @@ final class StoredProposals {
     /** Returns the part of a write's advice that its proposal stores. */
     static List<InputAdvice> kept(List<Advice> advice) {
         return advice.stream()
-                .filter(each -> each.isAnyOf(AdviceCode.OF_READERS) || each.isAnyOf(OF_REQUEST))
+                .filter(each ->
+                        each.isAnyOf(AdviceCode.OF_READERS) || each.isAnyOf(OF_REQUEST) || each.isAnyOf(OF_LAYERS))
                 .limit(ADVICE_MAX)
                 .map(each -> InputAdvice.newBuilder()
                         .setCode(each.code())
@@ -58,9 +63,11 @@ final class StoredProposals {
                 .toList();
     }
 
-    static List<Advice> advice(Entry entry) {
+    /** Returns the stored advice for a caller who reads the whole change. */
+    static List<Advice> advice(Entry entry, Permit permit) {
         return entry.getAdviceList().stream()
                 .map(each -> new Advice(each.getCode(), each.getPlace(), each.getText(), null))
+                .filter(each -> permit.readsAll() || !each.isAnyOf(OF_LAYERS))
                 .toList();
     }
 
