@@ -36,6 +36,11 @@ final class Answers {
         return answer.has(name) ? answer.get(name).getAsString() : "";
     }
 
+    /** Returns the codes of the advice in an answer or a fault. */
+    static List<String> advice(JsonObject answer) {
+        return list(answer, "advice").map(advice -> text(advice, "code")).toList();
+    }
+
     static String target(JsonObject target) {
         return String.join(" ", text(target, "path"), text(target, "state"), text(target, "error"));
     }

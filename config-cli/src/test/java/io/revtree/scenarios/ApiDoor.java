@@ -5,6 +5,9 @@ import com.google.gson.JsonObject;
 /** A door that also takes the requests which the shell has in no such form. */
 interface ApiDoor extends Door {
 
+    /** Sends a write, and returns its whole answer. */
+    JsonObject answer(Write write);
+
     /**
      * Sends a request whose parameters have the same names in both protocols. Members of the answer that are zero may be absent.
      *

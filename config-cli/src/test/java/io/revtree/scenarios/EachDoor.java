@@ -30,15 +30,27 @@ final class EachDoor implements TestTemplateInvocationContextProvider {
         return doors(scenario, context.getRequiredTestMethod().getName()).map(door -> new AtDoor(scenario, door));
     }
 
-    /** With {@code revtree.doors=one}, the name of a scenario picks its door, so that the scenarios of a topic spread over the doors. */
+    /** The doors that cannot run a scenario are reported as skipped, unless only one door runs it. */
     private static Stream<Door.Kind> doors(Scenario scenario, String name) {
         Stream<Door.Kind> all = Stream.of(Door.Kind.values());
-        if (!"one".equals(System.getProperty("revtree.doors"))) {
-            return all;
-        }
-        List<Door.Kind> able =
-                all.filter(door -> !List.of(scenario.notAt()).contains(door)).toList();
-        return Stream.of(able.get(Math.floorMod(name.hashCode() + Long.getLong("revtree.seed", 1), able.size())));
+        return isOne()
+                ? chosen(
+                        all.filter(door -> !List.of(scenario.notAt()).contains(door))
+                                .toList(),
+                        name)
+                        .stream()
+                : all;
+    }
+
+    /** With {@code revtree.doors=one}, the name of a scenario picks its door, so that the scenarios of a topic spread over the doors. */
+    static List<Door.Kind> chosen(List<Door.Kind> able, String name) {
+        return isOne()
+                ? List.of(able.get(Math.floorMod(name.hashCode() + Long.getLong("revtree.seed", 1), able.size())))
+                : able;
+    }
+
+    private static boolean isOne() {
+        return "one".equals(System.getProperty("revtree.doors"));
     }
 
     private record AtDoor(Scenario scenario, Door.Kind door)

@@ -145,12 +145,20 @@ final class GrpcDoor implements ApiDoor {
 
     @Override
     public Outcome write(Write write) {
+        JsonObject answer = answer(write);
+        return Answers.outcome(answer, answer.getAsJsonObject("commit"));
+    }
+
+    @Override
+    public JsonObject answer(Write write) {
         Map<String, Object> request = new HashMap<>();
         List<String> choices = new ArrayList<>();
         for (Map.Entry<String, String> option : write.options()) {
             if (option.getKey().equals("take")) {
                 choices.add(option.getValue());
                 request.put("take", choices);
+            } else if (option.getKey().equals("fail_on")) {
+                request.put("fail_on", List.of(option.getValue()));
             } else if (!option.getKey().equals("where")) {
                 request.put(option.getKey(), option.getValue());
             }
@@ -158,20 +166,20 @@ final class GrpcDoor implements ApiDoor {
         request.put("dry_run", write.isDryRun());
         request.putAll(arguments(write));
         String method = switch (write.verb()) {
-            case PATCH, ADD, REPLACE, REMOVE, MOVE -> "Commit";
+            case PATCH, ASSIGN, ADD, REPLACE, REMOVE, MOVE -> "Commit";
             case RESTORE -> "Restore";
             case UNDO -> "Undo";
             case MERGE -> "Merge";
             case REVERT -> "Revert";
             case CHERRY_PICK -> "CherryPick";
         };
-        JsonObject answer = call(method, request, write.branch());
-        return Answers.outcome(answer, answer.getAsJsonObject("commit"));
+        return call(method, request, write.branch());
     }
 
     private Map<String, Object> arguments(Write write) {
         return switch (write.verb()) {
             case PATCH -> edit(write, "patch", node(write));
+            case ASSIGN -> edit(write, "assign", new Gson().toJsonTree(Map.of("values", write.value())));
             case ADD -> edit(write, "add", node(write));
             case REPLACE -> edit(write, "put_all", node(write));
             case REMOVE -> edit(write, "remove", new JsonObject());
@@ -392,7 +400,8 @@ final class GrpcDoor implements ApiDoor {
             return new Refusal(
                     status.getStatus().getCode() + " " + text(fault, "kind"),
                     String.valueOf(status.getStatus().getDescription()),
-                    Answers.lines(fault.has("present") ? fault.getAsJsonObject("present") : fault));
+                    Answers.lines(fault.has("present") ? fault.getAsJsonObject("present") : fault),
+                    Answers.advice(fault));
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }

@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -109,47 +110,59 @@ record HttpDoor(URI server, String token) implements ApiDoor {
 
     @Override
     public Outcome write(Write write) {
-        String options = write.options().stream()
-                        .filter(option -> !option.getKey().equals("where"))
-                        .map(option -> and(option.getKey(), option.getValue()))
-                        .collect(joining())
-                + and("dry_run", Boolean.toString(write.isDryRun()));
+        JsonObject answer = answer(write);
+        return Answers.outcome(answer, answer);
+    }
+
+    @Override
+    public JsonObject answer(Write write) {
+        String options = options(write);
         if (!write.conditions().isEmpty()) {
-            Map<String, Object> edit = Map.of(
-                    "op",
-                    write.verb().name().toLowerCase(Locale.ROOT),
-                    "path",
-                    write.path(),
-                    "where",
-                    write.conditions(),
-                    "value",
-                    write.value());
-            JsonObject answer = json(send(
-                    "POST", "/v1/commits" + query(options), new Gson().toJsonTree(Map.of("edits", List.of(edit)))));
-            return Answers.outcome(answer, answer);
+            return transaction(write, Map.of());
         }
         String node = "/v1/tree" + write.path() + query(options);
         String place = query(options + and("path", write.path()));
         String revision = and("rev", write.revision());
-        JsonObject answer = switch (write.verb()) {
+        return switch (write.verb()) {
             case PATCH -> json(send("PATCH", node, write.value()));
             case ADD -> json(send("POST", node, write.value()));
             case REPLACE -> json(send("PUT", node + and("depth", "all"), write.value()));
             case REMOVE -> json(send("DELETE", node));
-            case MOVE -> json(send("POST", "/v1/commits" + query(options), move(write)));
+            case ASSIGN, MOVE -> transaction(write, Map.of());
             case RESTORE -> json(send("POST", "/v1/restore" + place + revision));
             case UNDO -> json(send("POST", "/v1/undo" + place));
             case MERGE -> json(send("POST", "/v1/merge" + query(options + revision)));
             case REVERT -> json(send("POST", "/v1/revert" + query(options + revision.replace("+", "&rev="))));
             case CHERRY_PICK -> json(send("POST", "/v1/cherry-pick" + query(options + revision)));
         };
-        return Answers.outcome(answer, answer);
     }
 
-    private static JsonElement move(Write write) {
-        Map<String, String> edit =
-                Map.of("op", "move", "path", write.path(), "to", write.value().getAsString());
-        return new Gson().toJsonTree(Map.of("edits", List.of(edit)));
+    /** Sends the dry run that the page makes of a write. Its edits name the commit that the user has seen. */
+    JsonObject preview(Write write) {
+        Write dryRun = write.dryRun().with("summary", "true");
+        return write.path().isEmpty()
+                ? answer(dryRun)
+                : transaction(dryRun, Map.of("base", text(read("/v1/branches/" + write.branch()), "id")));
+    }
+
+    private JsonObject transaction(Write write, Map<String, Object> members) {
+        Map<String, Object> edit =
+                new HashMap<>(Map.of("op", write.verb().name().toLowerCase(Locale.ROOT), "path", write.path()));
+        edit.put(write.verb() == Write.Verb.MOVE ? "to" : "value", write.value());
+        if (!write.conditions().isEmpty()) {
+            edit.put("where", write.conditions());
+        }
+        Map<String, Object> body = new HashMap<>(members);
+        body.put("edits", List.of(edit));
+        return json(send("POST", "/v1/commits" + query(options(write)), new Gson().toJsonTree(body)));
+    }
+
+    private static String options(Write write) {
+        return write.options().stream()
+                        .filter(option -> !option.getKey().equals("where"))
+                        .map(option -> and(option.getKey(), option.getValue()))
+                        .collect(joining())
+                + and("dry_run", Boolean.toString(write.isDryRun()));
     }
 
     @Override
@@ -330,7 +343,8 @@ record HttpDoor(URI server, String token) implements ApiDoor {
             throw new Refusal(
                     response.statusCode() + " " + text(problem, "kind"),
                     text(problem, "detail"),
-                    Answers.lines(problem));
+                    Answers.lines(problem),
+                    Answers.advice(problem));
         }
         return response;
     }

@@ -11,9 +11,13 @@ final class Refusal extends RuntimeException {
     /** The changes, conflicts and violations that came with the fault. */
     final List<String> lines;
 
-    Refusal(String signal, String message, List<String> lines) {
+    /** The codes of the advice that came with the fault. */
+    final List<String> advice;
+
+    Refusal(String signal, String message, List<String> lines, List<String> advice) {
         super(signal + ": " + message);
         this.signal = signal;
         this.lines = lines;
+        this.advice = advice;
     }
 }

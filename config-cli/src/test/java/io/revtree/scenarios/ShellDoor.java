@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     private static final Pattern CHANGE_ID = Pattern.compile("change ([0-9a-f]{64})$", Pattern.MULTILINE);
+    private static final Pattern ADVICE_CODE = Pattern.compile(" \\[([a-z-]+)]$", Pattern.MULTILINE);
 
     @Override
     public JsonElement get(String path, String revision, int depth) {
@@ -107,6 +108,11 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
 
     @Override
     public Outcome write(Write write) {
+        Result printed = run(write);
+        return write.isDryRun() ? previewed(printed) : committed(printed);
+    }
+
+    Result run(Write write) {
         List<String> words = new ArrayList<>(command(write));
         write.options()
                 .forEach(option -> words.add("--" + option.getKey().replace('_', '-') + "=" + option.getValue()));
@@ -121,8 +127,7 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
         Result located = shell.runWith(write.value().toString(), words.toArray(String[]::new));
         // Only the shell knows the text of a value; ViolationsTest has its lines.
         String out = located.out().replaceAll("(?m)^! stdin:\\d+:\\d+: ", "! ");
-        Result printed = new Result(located.command(), located.code(), out, located.err());
-        return write.isDryRun() ? previewed(printed) : committed(printed);
+        return new Result(located.command(), located.code(), out, located.err());
     }
 
     private static Outcome committed(Result printed) {
@@ -136,6 +141,11 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
     private static List<String> command(Write write) {
         return switch (write.verb()) {
             case PATCH -> List.of("set", write.path());
+            case ASSIGN ->
+                Stream.concat(
+                                Stream.of("set", write.path()),
+                                write.value().getAsJsonArray().asList().stream().map(JsonElement::getAsString))
+                        .toList();
             case ADD -> List.of("add", write.path());
             case REPLACE -> List.of("import", "-", write.path());
             case REMOVE -> List.of("rm", write.path());
@@ -293,14 +303,20 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
         return succeeded(shell.run(words)).out().lines();
     }
 
-    private static Result succeeded(Result printed) {
+    static Result succeeded(Result printed) {
         if (printed.code() != 0) {
             throw new Refusal(
                     "exit " + printed.code(),
                     printed.err(),
-                    printed.out().lines().toList());
+                    printed.out().lines().toList(),
+                    advice(printed.err()));
         }
         return printed;
+    }
+
+    /** Returns the codes with which some lines end. */
+    static List<String> advice(String lines) {
+        return ADVICE_CODE.matcher(lines).results().map(found -> found.group(1)).toList();
     }
 
     private static String firstColumn(String line) {

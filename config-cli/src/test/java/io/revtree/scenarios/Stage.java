@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,6 +100,11 @@ final class Stage implements AutoCloseable {
     /** Returns the tree of {@code heirs.proto} and {@code heirs.yaml}, whose last host alone has a group. */
     static Stage withHeirs(Path folder) {
         return sealed(folder, "heirs");
+    }
+
+    /** Returns the tree of {@code hazards.proto} and {@code hazards.yaml}, which has no hosts yet. */
+    static Stage forHazards(Path folder) {
+        return sealed(folder, "hazards");
     }
 
     private static Stage sealed(Path folder, String name) {
@@ -214,6 +220,31 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /** Runs a reconciler with waves until a command has halted its roll-out, and stops it. Its devices refuse the number 666. */
+    void haltRollout(String name, String pattern, String... command) {
+        try (ConfigRoot root = open();
+                Reconciler running = Reconciler.builder(root, name, pattern, Message.class)
+                        .waves("1,100%")
+                        .start(target -> {
+                            if (String.valueOf(target.wanted()).contains("666")) {
+                                throw new PermanentFailure("refused");
+                            }
+                        })) {
+            assertThat(root.reconcilers()
+                            .await(running.name(), "main", Duration.ofMinutes(2))
+                            .isComplete())
+                    .isTrue();
+            administer(command);
+            root.refresh();
+            assertThat(root.reconcilers()
+                            .await(running.name(), "main", Duration.ofMinutes(2))
+                            .halted())
+                    .isPositive();
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Leaves the records of a reconciler that has begun a roll-out, and made no call. */
     void beginRollout(String name, String pattern, String waves) {
         try (ConfigRoot root = open()) {
@@ -258,9 +289,19 @@ final class Stage implements AutoCloseable {
 
     /** Writes a file into a folder of its own, and returns its path. */
     private String file(String name, String content) {
+        return directory(Map.of(name, content), UTF_8).resolve(name).toString();
+    }
+
+    /** Writes files into a new directory. */
+    Path directory(Map<String, String> files, Charset encoding) {
         try {
-            return Files.writeString(Files.createTempDirectory(folder, null).resolve(name), content)
-                    .toString();
+            Path directory = Files.createTempDirectory(folder, null);
+            for (Map.Entry<String, String> each : files.entrySet()) {
+                Path file = directory.resolve(each.getKey());
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, each.getValue(), encoding);
+            }
+            return directory;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

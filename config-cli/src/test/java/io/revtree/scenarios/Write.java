@@ -1,5 +1,6 @@
 package io.revtree.scenarios;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonParser;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * @param verb the operation
  * @param path the place; empty if the verb has none
  * @param revision the revision; empty if the verb has none
- * @param value the node, the patch, or the new path of a move; JSON's null if the verb has none
+ * @param value the node, the patch, the assignments, or the new path of a move; JSON's null if the verb has none
  * @param options the options by their names in HTTP and gRPC; the shell has hyphens for underscores
  * @param isDryRun whether nothing is to be committed
  */
@@ -28,6 +29,7 @@ record Write(
 
     enum Verb {
         PATCH,
+        ASSIGN,
         ADD,
         REPLACE,
         REMOVE,
@@ -42,6 +44,11 @@ record Write(
     /** Returns a patch in the meaning of the door: {@code set --json}, a JSON Merge Patch, or that of gRPC. */
     static Write patch(String path, String fields) {
         return of(Verb.PATCH, path, "", JsonParser.parseString(fields));
+    }
+
+    /** Returns assignments such as {@code vlan=7}. */
+    static Write assign(String path, String... assignments) {
+        return of(Verb.ASSIGN, path, "", new Gson().toJsonTree(assignments));
     }
 
     static Write add(String container, String node) {
@@ -153,7 +160,7 @@ record Write(
                 .orElse("main");
     }
 
-    private Write with(String name, String text) {
+    Write with(String name, String text) {
         List<Map.Entry<String, String>> more = Stream.concat(options.stream(), Stream.of(Map.entry(name, text)))
                 .toList();
         return new Write(verb, path, revision, value, more, isDryRun);
