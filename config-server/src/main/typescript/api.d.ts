@@ -51,6 +51,7 @@ type SchemaChange = Schemas['SchemaChange'];
 type Outcome = Schemas['Outcome'];
 /** The answer to a dry run. */
 type Preview = Outcome & Schemas['NotCommitted'] & Violations;
+type Advice = Schemas['Advice'];
 type Conflict = Schemas['Conflict'];
 type ChangeSummary = Schemas['Summary'];
 type ChangeGroup = Schemas['ListedGroup'];

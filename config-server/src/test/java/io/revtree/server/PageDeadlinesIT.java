@@ -114,8 +114,9 @@ class PageDeadlinesIT {
                             Device.class,
                             device -> device.toBuilder().setVlan(12).build());
             browser.preview();
-            browser.find("dialog button.main").click();
-            browser.find(".toast", "only if “Try” is confirmed");
+            browser.find("dialog .advice", "relies-on-unconfirmed");
+            browser.commit();
+            assertThat(browser.find(".toast", "Committed").getText()).doesNotContain("relies");
         }
     }
 

@@ -18,17 +18,18 @@ export const counts = ({removed, moved, updated, added}) =>
  * Says how many targets of each reconciler a change makes due.
  * @param {Preview} change
  */
-export const effects = ({reach = []}) =>
+export const effects = ({reach = [], advice = []}) =>
   reach.map(({reconciler, targets, removed, added, moved, partial, unknown}) => {
     const kinds = Object.entries({removed, renamed: moved, added})
       .filter(([, count]) => count)
       .map(([kind, count]) => `${number(count)} ${kind}`);
+    const isAdvised = advice.some(({code, place}) => code === 'renames-target' && place === reconciler);
     const count = some(targets, 'target') + (kinds.length ? ` (${kinds.join(', ')})` : '');
     return html`<p class="effect ${targets > 1 || removed || moved || unknown ? '' : 'slight'}">
       Reach of
       <b><bdi>${reconciler}</bdi>: ${unknown ? 'an unknown number of targets' : count}</b
       >${partial ? ', not counting any that you may not read' : nothing}.
-      ${moved ? html`A renamed target is removed first, and then added. A driver that ignores <code>moved_to</code> may wipe its device in between.` : nothing}
+      ${moved && !isAdvised ? html`A renamed target is removed first, and then added. A driver that ignores <code>moved_to</code> may wipe its device in between.` : nothing}
     </p>`;
   });
 

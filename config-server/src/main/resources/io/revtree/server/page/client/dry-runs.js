@@ -48,11 +48,11 @@ function post({url, body}, more, conflicts = [], sideOf = () => undefined) {
  * @param {Input} input
  * @returns {Promise<Write & {head: string}>}
  */
-async function requestOf(change, {message, passage}) {
+async function requestOf(change, {message, passage, deadline}) {
   const head = await newest();
   const {url, body} = await change.request(head);
   const way = passage === 'direct' ? {} : {[passage]: 'true'};
-  return {url: withQuery(url, {message, onto: change.sides && head, ...way}), body, head};
+  return {url: withQuery(url, {message, onto: change.sides && head, ...way, ...deadline}), body, head};
 }
 
 /**
@@ -114,7 +114,7 @@ export const dryRun = (change, input) =>
  */
 export async function commit(change, input, {conflicts, result}) {
   const request = await requestOf(change, input);
-  const conditions = {expect: result?.change_id, ignore_rules: input.ignoresRules ? 'true' : null, ...input.deadline};
+  const conditions = {expect: result?.change_id, ignore_rules: input.ignoresRules ? 'true' : null};
   try {
     return await post(request, conditions, conflicts, (id) => input.chosen.get(id));
   } catch (problem) {

@@ -6,6 +6,7 @@ import {idOf} from '../client/conflict-sides.js';
 import {commit, dryRun} from '../client/dry-runs.js';
 import * as places from '../client/places.js';
 import {covers} from '../client/rights.js';
+import {adviceList} from '../widgets/advice.js';
 import {element, holdOpen, newDialog, problemLine, refocus, submitted} from '../widgets/dom.js';
 import {announce, toast, toastFailure} from '../widgets/toast.js';
 import {firstLine, time} from '../widgets/values.js';
@@ -88,7 +89,7 @@ export async function preview(page, change) {
 
   const dialog = newDialog({'aria-labelledby': 'preview-title'});
   const draw = () => render(view(), dialog);
-  const deadline = deadlineChoice(page.branch, draw);
+  const deadline = deadlineChoice(page.branch, draw, () => attempt(refresh));
   const messageField = () => /** @type {HTMLInputElement} */ (element('[name=message]', dialog));
   const input = () => ({
     message: messageField().value.trim(),
@@ -117,7 +118,8 @@ export async function preview(page, change) {
       const outcome = await commit(change, input(), shown);
       made = outcome;
       if (outcome.deadline) track(outcome.deadline); // at once: the commit may have cut the line to the server
-      if (outcome.id && !outcome.proposal) announce(/** @type {Commit & Outcome} */ (outcome), page.branch);
+      if (outcome.id && !outcome.proposal)
+        announce(/** @type {Commit & Outcome} */ (outcome), page.branch, shown.result?.advice);
       isLeft = !dialog.open;
       dialog.close();
     } catch (caught) {
@@ -187,8 +189,7 @@ export async function preview(page, change) {
       <fieldset ?disabled=${!!saving}>
         <h1 id="preview-title">${change.title}</h1>
         <div class="plan">
-          ${result && change.isRemoval ? removalExtent(result) : nothing}
-          ${result?.warnings?.map((warning) => html`<p class="effect" role="status">${warning}</p>`)}
+          ${result && change.isRemoval ? removalExtent(result) : nothing} ${adviceList(result?.advice)}
           ${result?.undone ? undoneNote(result.undone) : nothing}
           ${
             change.sides && conflicts.length

@@ -44,19 +44,16 @@ export function toastFailure(title, fault) {
   );
 }
 
-/** @param {Deadline} waiting */
-const reliance = ({subject, commit}) =>
-  html`Some of the values stay only if “<bdi>${subject || places.revision(commit)}</bdi>” is confirmed.`;
-
 /**
  * Says that a commit has landed, with a link to it.
  * @param {Commit & Outcome} commit
  * @param {string} branch
+ * @param {Advice[]} [seen] the advice of the preview, whose codes are not repeated
  */
-export const announce = (commit, branch) =>
+export const announce = (commit, branch, seen = []) =>
   toast(
     html`Committed to <b><bdi>${branch}</bdi></b
-      >${commit.relies_on?.map((one) => html`<br />${reliance(one)}`)}`,
+      >${commit.advice?.filter(({code}) => !seen.some((one) => one.code === code)).map(({text}) => html`<br />Warning: <bdi>${text}</bdi>`)}`,
     html`<a href=${places.link(`/commit/${commit.id}`)}
       ><bdi>${firstLine(commit) || places.revision(commit.id)}</bdi></a
     >`,

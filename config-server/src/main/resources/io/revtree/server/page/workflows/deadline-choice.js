@@ -15,8 +15,9 @@ const TIMES = [
  * Returns the controls for the deadline of one commit, and the parameters that they stand for.
  * @param {string} branch
  * @param {() => void} changed is called when the controls need to be drawn again
+ * @param {() => void} [confirmerChanged] is called when the advice about the commit may differ
  */
-export function deadlineChoice(branch, changed) {
+export function deadlineChoice(branch, changed, confirmerChanged = () => {}) {
   const reconcilers = reconcilersOf(branch).map(({name}) => name);
   let within = '';
   let reconciler = '';
@@ -24,13 +25,16 @@ export function deadlineChoice(branch, changed) {
   /** @param {Event & {target: HTMLSelectElement}} event */
   const chooseTime = ({target}) => {
     within = target.value;
-    if (!within) reconciler = '';
+    if (!within && reconciler) setReconciler('');
     changed();
   };
-  /** @param {Event & {target: HTMLSelectElement}} event */
-  const chooseReconciler = ({target}) => {
-    reconciler = target.value;
+  /** @param {string} name */
+  const setReconciler = (name) => {
+    reconciler = name;
+    confirmerChanged();
   };
+  /** @param {Event & {target: HTMLSelectElement}} event */
+  const chooseReconciler = ({target}) => setReconciler(target.value);
   const confirmer = () =>
     html`<label
       >Confirmed by

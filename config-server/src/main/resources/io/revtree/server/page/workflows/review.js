@@ -3,6 +3,7 @@ import {html, nothing} from '../lit/lit-html.js';
 import {number, some} from '../data/texts.js';
 import {asProblem, get, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
+import {adviceList} from '../widgets/advice.js';
 import {copy, element, entered} from '../widgets/dom.js';
 import {ask} from '../widgets/question.js';
 import {HIDDEN_COMMIT, isHidden, time} from '../widgets/values.js';
@@ -40,7 +41,7 @@ export async function reviewView(page, url, isUpdate) {
         <h1 tabindex="-1"><bdi>${titleOf(proposal)}</bdi></h1>
         ${shareButton(proposal)}
       </div>
-      ${origin(proposal)}
+      ${origin(proposal)} ${adviceList(change.advice)}
       <div class="review">
         <section aria-label="The change">
           ${schemaChanges(change.schema_changes)}${summary ? counts(summary) : nothing}${effects(change)}
