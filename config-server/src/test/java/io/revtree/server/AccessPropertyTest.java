@@ -47,13 +47,14 @@ class AccessPropertyTest {
     private static final int SEEDS =
             Integer.getInteger("revtree.access.seeds", Boolean.getBoolean("revtree.long") ? 16 : 2);
 
-    /** The most further seeds, for the lines that have only been refused so far. */
+    /** The most further seeds, for the lines that have only been refused so far, and for more advice. */
     private static final int EXTRA_SEEDS_MAX = 30;
 
     private final List<RequestLine> table = RequestLine.table();
     private final Set<RequestLine> neverSucceeded = new LinkedHashSet<>(table);
 
     private final Set<DriveCheck.Verdict> unseenVerdicts = EnumSet.allOf(DriveCheck.Verdict.class);
+    private final ComparedAdvice advice = new ComparedAdvice();
     private final PrintStream errors = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 
@@ -115,7 +116,9 @@ class AccessPropertyTest {
                 ADMIN, tokens.add(ADMIN, Role.ADMIN));
 
         for (int i = 0;
-                i < SEEDS || (!(neverSucceeded.isEmpty() && unseenVerdicts.isEmpty()) && i < SEEDS + EXTRA_SEEDS_MAX);
+                i < SEEDS
+                        || (!(neverSucceeded.isEmpty() && unseenVerdicts.isEmpty() && advice.isVaried())
+                                && i < SEEDS + EXTRA_SEEDS_MAX);
                 i++) {
             int seed = FIRST_SEED + i;
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -131,8 +134,12 @@ class AccessPropertyTest {
                 List<RequestLine> lines = new ArrayList<>(i < SEEDS ? table : List.of());
                 for (int again = 0; i >= SEEDS && again < 6; again++) {
                     lines.addAll(neverSucceeded);
+                    table.stream()
+                            .filter(line -> !advice.isVaried() && ComparedAdvice.isSoughtBy(line))
+                            .forEach(lines::add);
                 }
                 Collections.shuffle(lines, random);
+                lines.addAll(0, reviews(one));
                 // The seed ends early if one tree refuses for its hidden nodes what the other commits.
                 for (int next = 0; next < lines.size() && writes(one).equals(writes(other)); next++) {
                     RequestLine line = lines.get(next);
@@ -152,6 +159,17 @@ class AccessPropertyTest {
 
         assertThat(neverSucceeded).as("the lines of which no request succeeded").isEmpty();
         assertThat(unseenVerdicts).isEmpty();
+        assertThat(advice.isVaried())
+                .as("several codes of advice on each occasion: %s", advice)
+                .isTrue();
+    }
+
+    /** Returns a request for each review, since chance seldom picks those whose advice could tell of hidden parts. */
+    private static List<RequestLine> reviews(Twin twin) {
+        return twin.state().proposals().values().stream()
+                .map(entry ->
+                        new RequestLine(RequestLine.Kind.READ, "GET", "/v1/proposals/" + entry.getId(), List.of()))
+                .toList();
     }
 
     private void check(RequestLine line, RequestLine request, List<Twin> twins, RandomRules rules) {
@@ -168,6 +186,7 @@ class AccessPropertyTest {
             answers.add(answer);
             assertThat(answer.isCrash()).as("a crash: %s", answer).isFalse();
             assertThat(answer.text()).doesNotContain(EstateTree.MARKER);
+            ComparedAdvice.check(answer, rules);
             before.checkChangesTo(twin.state(), twin, rules, request);
             mayDiffer |= AllowedDifferences.isRefusalByHiddenNodes(request, answer, rules)
                     || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, twin, rules);
@@ -184,6 +203,7 @@ class AccessPropertyTest {
                 texts.add(hasHiddenHeirs ? AllowedDifferences.withoutSignsOfHeirs(text) : text);
             }
             assertThat(texts.get(0)).isEqualTo(texts.get(1));
+            advice.add(answers.get(0));
         }
         if (line.kind() == RequestLine.Kind.ADMIN) {
             assertThat(answers).allMatch(Answer::isRefusal);

@@ -6,7 +6,9 @@ import static io.revtree.server.EstateTree.last;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.Commit;
 import io.revtree.proposal.ProposalProtos.Entry;
+import io.revtree.service.request.AdviceCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,19 @@ final class RequestDraw {
             case "seldomChange" -> seldom("0".repeat(64));
             case "seldomHour" -> seldom("10h");
             case "seldomSeconds" -> seldom("36000s");
+            case "codes" -> String.join(",", AdviceCode.names(List.of(AdviceCode.values())));
+            case "seldomCodes" -> seldom(variable("codes"));
+            case "outdated" -> replacement(outdated());
+            case "grpcOutdated" ->
+                "{\"path\": %s, \"put_all\": %s}".formatted(quoted(node), json(Any.pack(outdated())));
+            case "emptied" -> replacement(EstateTree.keyOnly(node));
+            case "misread" ->
+                "{\"edits\": [%s]}"
+                        .formatted(edit(
+                                "assign",
+                                variable("switch"),
+                                "value",
+                                pick("[\"password=\"]", "[\"note=\"]", "[\"note=null\"]")));
             case "own" -> json(histories.value(node, false));
             case "patch" -> pick("{\"note\": \"blue\"}", "{\"size\": 1}", "{\"size\": null}");
             case "deep" -> json(EstateTree.joined(node, edited()));
@@ -207,10 +222,28 @@ final class RequestDraw {
             String gone = node(path -> !path.equals("/"));
             seen.keySet().removeIf(path -> EstateTree.isWithin(path, gone));
         }
+        return withKeysAbove(seen);
+    }
+
+    private static SortedMap<String, Message> withKeysAbove(SortedMap<String, Message> seen) {
         for (String path : List.copyOf(seen.keySet())) {
             EstateTree.ancestors(path).forEach(above -> seen.computeIfAbsent(above, EstateTree::keyOnly));
         }
         return seen;
+    }
+
+    /** Returns the readable part of a subtree as a recent commit had it. */
+    private Message outdated() {
+        List<Commit> commits = twin.firstParents(target);
+        SortedMap<String, Message> seen = new TreeMap<>(
+                twin.nodes(commits.get(random.nextInt(1, commits.size() - 1)).id()));
+        seen.keySet().removeIf(path -> !rules.mayRead(path));
+        return EstateTree.joined(node, withKeysAbove(seen));
+    }
+
+    private String replacement(Message subtree) {
+        return "{\"edits\": [{\"op\": \"put\", \"path\": %s, \"depth\": \"all\", \"value\": %s}]}"
+                .formatted(quoted(node), json(subtree));
     }
 
     private String edits() {

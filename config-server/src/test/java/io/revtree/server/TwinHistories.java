@@ -7,6 +7,7 @@ import static io.revtree.server.RandomRules.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
@@ -24,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,11 +99,34 @@ final class TwinHistories {
         // Nothing but the right to write hidden nodes keeps a caller from merging this one.
         branch("team/z");
         commit("team/z", Reach.HIDDEN, 1, CommitOptions.standard());
+        undoOnBranch();
+    }
+
+    /** Makes a commit with readable and hidden changes, and a branch that undoes it and removes all secrets, for the advice of its review. */
+    private void undoOnBranch() {
+        commit("main", Reach.BOTH, 2, CommitOptions.standard());
+        branch("team/back");
+        for (Twin twin : twins) {
+            SortedMap<String, Message> earlier =
+                    new TreeMap<>(twin.nodes(twin.firstParents("main").get(1).id()));
+            earlier.replaceAll((path, node) -> withoutPassword(node));
+            String message = anchor == null ? "undo" : MARKER + random.nextInt();
+            twin.root()
+                    .branch("team/back")
+                    .with(CommitOptions.standard().ignoreRules().author("carl").message(message))
+                    .put("/", EstateTree.as(twin.root().head().schema().root(), EstateTree.joined("/", earlier)));
+            twin.noteCommits();
+        }
+    }
+
+    private static Message withoutPassword(Message node) {
+        FieldDescriptor password = node.getDescriptorForType().findFieldByName("password");
+        return password == null ? node : node.toBuilder().clearField(password).build();
     }
 
     /** Opens proposals on the running servers, and approves some. */
     void propose() {
-        for (String branch : List.of("team/y", "team/x", "other")) {
+        for (String branch : List.of("team/y", "team/x", "other", "team/back")) {
             Twin one = twins.get(0);
             boolean hasHidden = !only(one.nodes(branch), hidden::contains)
                     .equals(only(one.nodes(one.root().mergeBase("main", branch).id()), hidden::contains));
@@ -119,11 +144,35 @@ final class TwinHistories {
             String node = pick(random, writable("main", twins.get(0).nodes("main")));
             sendToBoth(caller, "PATCH /v1/tree" + node + " propose=true body={\"size\":9}");
         }
-        for (int id = 1; id <= 5; id++) {
+        proposeHazards();
+        for (int id = 1; id <= 8; id++) {
             if (random.nextBoolean()) {
                 sendToBoth(RandomRules.ADMIN, "POST /v1/proposals/" + id + "/approve expect=<change>");
             }
         }
+    }
+
+    /** Opens proposals that store the advice about their requests, one of them with a hidden part. Settings have no nodes below them. */
+    private void proposeHazards() {
+        List<String> nodes = writable("main", twins.get(0).nodes("main"));
+        String emptied = nodes.stream()
+                .filter(node -> EstateTree.last(node).equals("settings"))
+                .limit(1)
+                .map("{\"op\":\"put\",\"path\":\"%s\",\"depth\":\"all\",\"value\":{}},"::formatted)
+                .collect(Collectors.joining());
+        String misread = nullForNote(pick(random, nodes));
+        proposeEdits(emptied + misread);
+        if (anchor != null) {
+            proposeEdits(nullForNote(anchor) + "," + misread);
+        }
+    }
+
+    private static String nullForNote(String node) {
+        return "{\"op\":\"assign\",\"path\":\"%s\",\"value\":[\"note=null\"]}".formatted(node);
+    }
+
+    private void proposeEdits(String edits) {
+        sendToBoth(RandomRules.COLLEAGUE, "POST /v1/commits propose=true body={\"edits\":[" + edits + "]}");
     }
 
     private void sendToBoth(String caller, String request) {
