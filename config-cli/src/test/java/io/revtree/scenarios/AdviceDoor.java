@@ -2,6 +2,7 @@ package io.revtree.scenarios;
 
 import com.google.gson.Gson;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.scenarios.Hazard.Command;
 import io.revtree.scenarios.Hazard.Folder;
 import io.revtree.scenarios.Hazard.Import;
 import io.revtree.scenarios.Hazard.Input;
@@ -26,6 +27,8 @@ record AdviceDoor(Stage stage, Door door) {
             return door instanceof ShellDoor shell
                     ? codes(shell.run(write))
                     : Answers.advice(((ApiDoor) door).answer(write));
+        } else if (input instanceof Command command) {
+            return run(options, command.line().split(" "));
         } else if (input instanceof Import files) {
             String source = stage.directory(files.files(), files.encoding())
                     .resolve(files.source())

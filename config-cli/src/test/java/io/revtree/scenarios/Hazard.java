@@ -27,7 +27,8 @@ record Hazard(String name, Consumer<Stage> history, Input input, Set<String> cod
 
         /** Returns whether a door can make the write. */
         default boolean fits(Door.Kind door) {
-            return true;
+            boolean isShell = door == Door.Kind.STORE_SHELL || door == Door.Kind.SERVER_SHELL;
+            return isShell || this instanceof Request || this instanceof Folder;
         }
     }
 
@@ -45,13 +46,10 @@ record Hazard(String name, Consumer<Stage> history, Input input, Set<String> cod
      *
      * @param source the name of the one file to import, or a dot for all
      */
-    record Import(String source, Map<String, String> files, Charset encoding) implements Input {
+    record Import(String source, Map<String, String> files, Charset encoding) implements Input {}
 
-        @Override
-        public boolean fits(Door.Kind door) {
-            return door == Door.Kind.STORE_SHELL || door == Door.Kind.SERVER_SHELL;
-        }
-    }
+    /** A command whose options only the shell has. */
+    record Command(String line) implements Input {}
 
     /**
      * A checkout of the folder of all hosts.

@@ -13,6 +13,7 @@ import static io.revtree.scenarios.Write.revert;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.revtree.scenarios.Hazard.Command;
 import io.revtree.scenarios.Hazard.Folder;
 import io.revtree.scenarios.Hazard.Import;
 import java.util.List;
@@ -27,6 +28,7 @@ final class HazardTable {
             "c", "{mtu: 1300, note: third}"));
 
     private static final Folder NEWER = HOSTS.with("c", "{mtu: 1200, note: third}");
+    private static final String UNMARK = "schema --no-secret hazards.Defaults.password";
     private static final String WAITING = "--confirm-within 1h --detach";
 
     static final List<Hazard> ROWS = List.of(
@@ -105,6 +107,9 @@ final class HazardTable {
                     assign("/hosts/a", "dns[+]=ns3", "db_password=hunter3-Xk29"),
                     "hides-inherited",
                     "unmarked-secret"),
+            hazard("a secret without its mark", new Command(UNMARK), "weakens-schema"),
+            hazard("a merge of such a schema", merge("lab"), "weakens-schema")
+                    .after("branch lab", UNMARK + " --branch lab"),
             harmless("a new value", patch("/hosts/a", "{mtu: 9000}")),
             harmless("a new node", add("/hosts", "{name: d, mtu: 9000}")),
             harmless("a removal by name", remove("/hosts/b/ports/p2")),

@@ -66,7 +66,7 @@ class HazardTest {
         for (Door.Kind kind : EachDoor.chosen(able, hazard.name())) {
             try (Stage stage = start.copy(UnaryOperator.identity())) {
                 hazard.history().accept(stage);
-                check(hazard, new AdviceDoor(stage, stage.door(kind, "anna")));
+                check(hazard, new AdviceDoor(stage, stage.door(kind, "ada")));
             } catch (AssertionError | Refusal e) {
                 throw new AssertionError(hazard + ", " + kind + ": " + e.getMessage(), e);
             }
