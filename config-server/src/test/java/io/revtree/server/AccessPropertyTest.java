@@ -176,6 +176,7 @@ class AccessPropertyTest {
         List<Answer> answers = new ArrayList<>();
         boolean mayDiffer = false;
         boolean hasHiddenHeirs = false;
+        boolean hasHiddenReach = false;
         for (Twin twin : twins) {
             if (request.names("watch")) {
                 twin.send(ADMIN, request); // so that the server has the events of another caller in its cache
@@ -190,6 +191,7 @@ class AccessPropertyTest {
             before.checkChangesTo(twin.state(), twin, rules, request);
             mayDiffer |= AllowedDifferences.isRefusalByHiddenNodes(request, answer, rules)
                     || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, twin, rules);
+            hasHiddenReach |= AllowedDifferences.mayReachByHiddenPart(answer, before, twin, rules);
             hasHiddenHeirs |= AllowedDifferences.isAboutProposalWithHiddenHeirs(request, before, twin, rules);
         }
         mayDiffer |= hasHiddenHeirs
@@ -200,6 +202,7 @@ class AccessPropertyTest {
             for (int i = 0; i < twins.size(); i++) {
                 String text =
                         twins.get(i).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(i)));
+                text = hasHiddenReach ? AllowedDifferences.withoutReachedTargets(text) : text;
                 texts.add(hasHiddenHeirs ? AllowedDifferences.withoutSignsOfHeirs(text) : text);
             }
             assertThat(texts.get(0)).isEqualTo(texts.get(1));

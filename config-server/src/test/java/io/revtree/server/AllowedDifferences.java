@@ -84,10 +84,24 @@ final class AllowedDifferences {
                                     || request.names("overview")
                                     || request.path().endsWith("reconcilers")
                                     || request.toString().contains(parts[0]))
-                            && rules.mayRead(parts[1])
-                            && !(rules.mayReadAllOf(parts[1])
-                                    && twin.layers(parts[1]).stream().allMatch(rules::mayRead));
+                            && isPartlyHidden(parts[1], twin, rules);
                 });
+    }
+
+    /** The exception: the hidden part of a proposal can reach such a target, which its review then counts. */
+    static boolean mayReachByHiddenPart(Answer answer, TwinState state, Twin twin, RandomRules rules) {
+        return answer.text().contains("\"has_hidden\":true")
+                && state.targets().keySet().stream()
+                        .anyMatch(target -> isPartlyHidden(target.substring(target.indexOf('/')), twin, rules));
+    }
+
+    static String withoutReachedTargets(String answer) {
+        return answer.replaceAll("(\\{\"reconciler\":\"\\w+\"),\"targets\":\\d+", "$1");
+    }
+
+    private static boolean isPartlyHidden(String target, Twin twin, RandomRules rules) {
+        return rules.mayRead(target)
+                && !(rules.mayReadAllOf(target) && twin.layers(target).stream().allMatch(rules::mayRead));
     }
 
     /** The exception: the hidden heirs of a proposal close its comments, and may need approvals. A request without a number is about all. */
