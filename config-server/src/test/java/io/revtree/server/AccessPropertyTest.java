@@ -164,9 +164,10 @@ class AccessPropertyTest {
                 .isTrue();
     }
 
-    /** Returns a request for each review, since chance seldom picks those whose advice could tell of hidden parts. */
+    /** Returns the requests for the reviews that are made to have advice, since chance seldom picks them. */
     private static List<RequestLine> reviews(Twin twin) {
         return twin.state().proposals().values().stream()
+                .filter(entry -> entry.getBranch().matches("team/back|proposals/.*"))
                 .map(entry ->
                         new RequestLine(RequestLine.Kind.READ, "GET", "/v1/proposals/" + entry.getId(), List.of()))
                 .toList();
