@@ -162,9 +162,11 @@ final class TwinHistories {
                 .collect(Collectors.joining());
         String misread = nullForNote(pick(random, nodes));
         proposeEdits(emptied + misread);
-        if (anchor != null) {
-            proposeEdits(nullForNote(anchor) + "," + misread);
-        }
+        hidden.stream()
+                .filter(node ->
+                        twins.stream().allMatch(twin -> twin.nodes("main").containsKey(node)))
+                .max(Comparator.comparing(node -> readable.stream().noneMatch(each -> isWithin(each, node))))
+                .ifPresent(node -> proposeEdits(nullForNote(node) + "," + misread));
     }
 
     private static String nullForNote(String node) {
