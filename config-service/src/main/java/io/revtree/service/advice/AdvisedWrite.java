@@ -5,6 +5,7 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.FoundNode;
+import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
 import io.revtree.folder.FolderStatus;
 import io.revtree.internal.bridge.Bridge;
@@ -14,6 +15,7 @@ import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.review.ProposalBranches;
@@ -90,6 +92,21 @@ public final class AdvisedWrite {
 
     ConfigDiff diff() {
         return change.diff();
+    }
+
+    /** Returns the change of an earlier commit; null for the first one, and if its parent was pruned. */
+    @Nullable
+    ConfigDiff diffOf(Commit commit) {
+        try {
+            return commit.parents().isEmpty()
+                    ? null
+                    : new ReadFilter(root, permit)
+                            .diff(root.diff(
+                                    commit.parents().get(0).toString(),
+                                    commit.id().toString()));
+        } catch (PrunedRevisionException e) {
+            return null;
+        }
     }
 
     /** Returns whether the write moves its branch, or would. */

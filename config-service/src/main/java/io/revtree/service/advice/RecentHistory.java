@@ -2,6 +2,7 @@ package io.revtree.service.advice;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.ConfigDiff;
 import io.revtree.LogQuery;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.bridge.Bridge;
@@ -23,15 +24,17 @@ final class RecentHistory {
     /** The limit of the search for a caller who may not read the time of the oldest searched commit. */
     private static final Duration AGE_MAX = Duration.ofDays(30);
 
+    private final AdvisedWrite write;
     private final TreeService service;
     private final TreeState head;
     private final LogQuery window;
     private final Map<CommitId, ChangeSample> changes = new HashMap<>();
     private final Map<String, List<Commit>> byNode = new HashMap<>();
 
-    RecentHistory(TreeService service, TreeState head) {
-        this.service = service;
-        this.head = head;
+    RecentHistory(AdvisedWrite write) {
+        this.write = write;
+        this.service = write.service();
+        this.head = write.before();
         Commit oldest = commitAt(head.commit().sequence() - SEARCHED_COMMITS_MAX);
         this.window = oldest == null
                 ? LogQuery.ALL
@@ -52,7 +55,10 @@ final class RecentHistory {
     }
 
     ChangeSample changes(Commit commit) {
-        return changes.computeIfAbsent(commit.id(), absent -> ChangeSample.of(service, commit));
+        return changes.computeIfAbsent(commit.id(), absent -> {
+            ConfigDiff diff = write.diffOf(commit);
+            return diff == null ? ChangeSample.of(service, List.of()) : ChangeSample.of(service, diff);
+        });
     }
 
     /** Returns the commit that another one has rolled back; null if that is not a rollback, or if the commit was pruned. */

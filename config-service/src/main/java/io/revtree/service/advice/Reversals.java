@@ -49,7 +49,7 @@ final class Reversals {
     private Reversals(AdvisedWrite write, BiPredicate<String, FieldPath> isInFiles) {
         this.service = write.service();
         this.head = write.before();
-        this.history = new RecentHistory(service, head);
+        this.history = new RecentHistory(write);
         this.written = ChangeSample.of(service, write.diff());
         this.isInFiles = isInFiles;
     }

@@ -197,11 +197,19 @@ final class Scalars {
 
     static String string(JsonElement json) {
         String text = text(json);
-        boolean ascii = text.chars().allMatch(c -> c < 0x80);
-        if (!ascii && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+        if (hasSurrogate(text) && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new UnfitJsonException("the text has half a character (\\uD800 to \\uDFFF without its other half)");
         }
         return text;
+    }
+
+    private static boolean hasSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Decodes a base64 string in the standard or the URL-safe alphabet. */

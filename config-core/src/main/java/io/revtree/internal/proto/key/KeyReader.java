@@ -46,6 +46,10 @@ final class KeyReader {
         if (!isLast) {
             at += 2;
         }
+        String text = new String(utf8, 0, length, StandardCharsets.UTF_8);
+        if (text.indexOf('\uFFFD') < 0) { // the quick decoding has replaced nothing
+            return text;
+        }
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
