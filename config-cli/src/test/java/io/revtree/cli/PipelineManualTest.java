@@ -252,6 +252,22 @@ class PipelineManualTest {
     }
 
     @Test
+    void aFileThatHasLostItsContentStopsTheJobsUnlessAGitRevertEmptiesIt() throws IOException {
+        revtree.file("config/adapters/x.yaml", "{}");
+        run("apply", 0);
+        revtree.file("config/adapters/x.yaml", "vendor: v");
+        run("apply", 0);
+        revtree.file("config/adapters/x.yaml", "{}");
+        run("apply", 0);
+
+        revtree.file("config/devices/a.yaml", "{}");
+        run("plan", 1);
+        assertThat(runner.resolve("comment")).content().contains("STOPS THE PLAN: the input is empty for /devices/a");
+        run("apply", 1);
+        assertThat(devices).containsEntry("/devices/a", 1);
+    }
+
+    @Test
     void aRerunSettlesTheCommitOfACancelledRun() throws IOException {
         revtree.file("config/devices/a.yaml", "vlan: 2");
         revtree.run("apply", folder(), "--confirm-within", "1h");

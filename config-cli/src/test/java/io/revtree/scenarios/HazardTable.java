@@ -50,6 +50,10 @@ final class HazardTable {
                     "a node without a child",
                     replace("/hosts/b", "{name: b, mtu: 1400, ports: [{id: p1, vlan: 1}]}"),
                     "removes-nodes"),
+            hazard(
+                    "a folder without a child",
+                    HOSTS.with("b", "{mtu: 1400, ports: [{id: p1, vlan: 1}]}"),
+                    "removes-nodes"),
             hazard("a node with only its key", replace("/hosts/c", "{name: c}"), "empties-node"),
             hazard("an empty file", directory(Map.of("c.yaml", "")), "empties-node"),
             hazard("a folder beside a hotfix", HOSTS.with("a", "{note: new}"), "keeps-drift")

@@ -145,11 +145,24 @@ class ReversalsTest {
     }
 
     @Test
-    void correctedFilesAreSilent() {
+    void aCorrectionOfOneValueLetsTheOthersOfARolledBackChangeReturn() {
         String faulty = rolledBack(2, 1, 7);
 
-        assertThat(apply(DRY_RUN, 1, 1, 7)).singleElement().asString().contains(faulty, "/devices/d2");
-        assertThat(apply(3, 1, 8)).isEmpty();
+        assertThat(apply(DRY_RUN, 2, 9, 7)).singleElement().asString().contains(faulty, "/devices/d2");
+        assertThat(apply(DRY_RUN, 1, 1, 7)).isEmpty();
+        assertThat(apply(DRY_RUN, 3, 1, 7)).isEmpty();
+        assertThat(apply(2, 1, 8)).isEmpty();
+    }
+
+    @Test
+    void anImportThatKeepsOnlyAPartOfAColleaguesEditIsNamed() {
+        network.commit("main", "bob", 9, "/devices/d0", "/devices/d1");
+
+        assertThat(load("bob", DRY_RUN, "d0,9\nd1,1")).isEmpty();
+        assertThat(load("anna", DRY_RUN, "d0,9\nd1,1"))
+                .singleElement()
+                .asString()
+                .contains("by bob at /devices/d1");
     }
 
     @Test

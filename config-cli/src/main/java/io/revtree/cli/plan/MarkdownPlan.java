@@ -7,12 +7,14 @@ import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -30,7 +32,7 @@ final class MarkdownPlan {
 
     private MarkdownPlan() {}
 
-    static void print(PlanReport plan, List<Advice> advice, List<Reach> reach, Output out) {
+    static void print(PlanReport plan, List<Advice> advice, Set<AdviceCode> failOn, List<Reach> reach, Output out) {
         out.line("### Plan for " + span(plan.folder()) + " on " + span(plan.branch()));
         out.line("");
         out.line(plan.summary().substring(0, 1).toUpperCase(Locale.ROOT)
@@ -38,7 +40,9 @@ final class MarkdownPlan {
         List<Block> blocks = new ArrayList<>();
         if (!advice.isEmpty()) {
             blocks.add(new Block(new PlanReport.Section(
-                    "Warnings", lines -> advice.forEach(each -> lines.accept("! " + AdviceLines.line(each))))));
+                    "Warnings",
+                    lines -> advice.forEach(each -> lines.accept(
+                            "! " + (each.isAnyOf(failOn) ? "STOPS THE PLAN: " : "") + AdviceLines.line(each))))));
         }
         if (!reach.isEmpty()) {
             blocks.add(new Block(new PlanReport.Section(

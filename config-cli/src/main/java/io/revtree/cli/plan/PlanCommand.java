@@ -121,7 +121,7 @@ public final class PlanCommand extends ServiceCommand {
     private void print(PlanReport report, Outcome outcome, Output out) {
         try {
             if (layout == Layout.MARKDOWN) {
-                MarkdownPlan.print(report, outcome.advice(), outcome.reach(), out);
+                MarkdownPlan.print(report, outcome.advice(), failOn.codes(terminal()), outcome.reach(), out);
             } else {
                 report.print(out);
             }

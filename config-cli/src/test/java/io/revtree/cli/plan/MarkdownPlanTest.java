@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.commonmark.ext.autolink.AutolinkExtension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -85,6 +86,7 @@ class MarkdownPlanTest {
                                 .toList(),
                         ChangeId.parse("0".repeat(64))),
                 List.of(),
+                Set.of(),
                 List.of(),
                 out);
         out.flush();

@@ -70,6 +70,12 @@ public final class AdvisedWrite {
         return head.schema();
     }
 
+    String author() {
+        return permit.caller().name().isEmpty()
+                ? root.proposalRecords().author()
+                : permit.caller().name();
+    }
+
     Intent intent() {
         return intent;
     }

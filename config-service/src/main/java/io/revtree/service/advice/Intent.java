@@ -7,7 +7,7 @@ import io.revtree.folder.FolderReport;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
-import io.revtree.service.request.WriteInput;
+import io.revtree.service.request.WriteOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +44,12 @@ public record Intent(
 
     private static final Intent OTHER = new Intent(List.of(), null, false, null, null, false, null);
 
-    public static Intent of(Write write, WriteInput input) {
+    public static Intent of(Write write, WriteOptions options) {
         if (write instanceof Write.Edits edits) {
             // A caller who names a base or a condition has read the tree.
             boolean isBlind = edits.base() == null && edits.conditions().isEmpty();
-            boolean mayBeOutdated =
-                    input.isFromFiles() || (isBlind && edits.edits().stream().anyMatch(Intent::replacesSubtree));
+            boolean mayBeOutdated = options.input().isFromFiles()
+                    || (isBlind && edits.edits().stream().anyMatch(edit -> replaces(edit, options)));
             return new Intent(edits.edits(), null, mayBeOutdated, null, null, false, null);
         } else if (write instanceof Write.Bulk bulk) {
             return new Intent(List.of(bulk.edit()), bulk.where(), false, null, null, false, null);
@@ -59,9 +59,9 @@ public record Intent(
                 : OTHER;
     }
 
-    public static Intent of(NewSchema schema, WriteInput input) {
+    public static Intent of(NewSchema schema, WriteOptions options) {
         Write.Edits edits = schema.write().edits();
-        Intent data = edits == null ? OTHER : of(edits, input);
+        Intent data = edits == null ? OTHER : of(edits, options);
         return new Intent(data.edits, null, data.mayBeOutdated, null, null, false, schema);
     }
 
@@ -73,9 +73,13 @@ public record Intent(
         return new Intent(List.of(), null, false, null, proposed.toString(), true, null);
     }
 
-    /** An empty list of children is the explicit way to remove all of them. */
-    private static boolean replacesSubtree(Edit edit) {
-        return (edit instanceof Edit.Put put && put.isWhole())
-                || (edit instanceof Edit.PutChildren all && !all.children().isEmpty());
+    /**
+     * Programs replace the own fields of nodes at high rates, so only one that wants to fail on advice pays for a look at the history. An
+     * empty list of children is the explicit way to remove all of them.
+     */
+    private static boolean replaces(Edit edit, WriteOptions options) {
+        return edit instanceof Edit.Put put
+                ? put.isWhole() || !options.failOn().isEmpty()
+                : edit instanceof Edit.PutChildren all && !all.children().isEmpty();
     }
 }

@@ -3,7 +3,9 @@ package io.revtree.service.advice;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
+import io.revtree.LogQuery;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.value.NestedValue;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,30 +31,35 @@ final class LostValues {
 
     /** An outdated file lacks the newer nodes. */
     static Stream<Advice> removedNodes(AdvisedWrite write) {
-        if (!write.intent().mayBeOutdated() || !write.hasChange()) {
+        if (!write.hasChange() || !mayRemoveNodes(write)) {
             return Stream.empty();
         }
-        // A first import has nothing to remove, and need not be compared.
-        boolean mayRemove = write.intent().edits().stream()
-                .anyMatch(edit -> (edit instanceof Edit.Put || edit instanceof Edit.PutChildren)
-                        && hasNodesBelow(write.before(), edit.path()));
         List<ConfigPath> explicit = write.intent().edits().stream()
                 .filter(edit -> edit instanceof Edit.Remove || edit instanceof Edit.Move)
                 .map(edit -> write.before().place(edit.path()).path())
                 .toList();
         Places removed = new Places();
-        if (mayRemove) {
-            Bridge.CORE.forEachRemoval(write.diff(), path -> {
-                if (explicit.stream().noneMatch(ConfigPath.parse(path)::startsWith)) {
-                    removed.add(path);
-                }
-            });
-        }
-        return removed.advice(
-                        AdviceCode.REMOVES_NODES,
-                        places -> "this change removes " + Text.count(removed.count(), "node", "nodes")
-                                + " that the input lacks: " + places + remedy(write, "add them to the input"))
-                .map(advice -> advice.running(write.revertCommand()));
+        Bridge.CORE.forEachRemoval(write.diff(), path -> {
+            if (explicit.stream().noneMatch(ConfigPath.parse(path)::startsWith)) {
+                removed.add(path);
+            }
+        });
+        return advice(
+                write,
+                AdviceCode.REMOVES_NODES,
+                removed,
+                places -> "this change removes " + Text.count(removed.count(), "node", "nodes")
+                        + " that the input lacks: " + places,
+                "add them to the input");
+    }
+
+    /** A first import has nothing to remove, and need not be compared. */
+    private static boolean mayRemoveNodes(AdvisedWrite write) {
+        return write.intent().folder() != null
+                || (write.intent().mayBeOutdated()
+                        && write.intent().edits().stream()
+                                .anyMatch(edit -> (edit instanceof Edit.Put || edit instanceof Edit.PutChildren)
+                                        && hasNodesBelow(write.before(), edit.path())));
     }
 
     private static boolean hasNodesBelow(TreeState state, String path) {
@@ -88,11 +96,19 @@ final class LostValues {
                 check.accept(put.path(), put.value());
             }
         }
-        return emptied.advice(
-                        AdviceCode.EMPTIES_NODE,
-                        places -> "the input is empty for " + places + ", so all values there are removed"
-                                + remedy(write, "check the program that writes the files"))
-                .map(advice -> advice.running(write.revertCommand()));
+        return advice(
+                write,
+                AdviceCode.EMPTIES_NODE,
+                emptied,
+                places -> "the input is empty for " + places + ", so all values there are removed",
+                "restore the content of the files");
+    }
+
+    /** A {@code git revert} of a file's first values empties it again. */
+    private static boolean wasEmptyBefore(AdvisedWrite write, ConfigChange emptying) {
+        return write.before().log(LogQuery.ALL.withPath(emptying.path()), 1).commits().stream()
+                .flatMap(last -> write.service().summary(last, emptying.path(), 1).stream())
+                .anyMatch(filling -> Objects.toString(filling.before()).equals(Objects.toString(emptying.after())));
     }
 
     private static boolean isEmptied(AdvisedWrite write, String path, Message node) {
@@ -109,7 +125,8 @@ final class LostValues {
                                 && Objects.requireNonNull(change.after())
                                                 .getAllFields()
                                                 .size()
-                                        == given.size());
+                                        == given.size()
+                                && !(write.intent().folder() != null && wasEmptyBefore(write, change)));
     }
 
     /** A shell passes an empty value if the command in {@code "$(…)"} has failed, and a file may simply lack the secret. */
@@ -125,10 +142,12 @@ final class LostValues {
                 .forEach(change -> write.service().leaves(change).stream()
                         .filter(leaf -> leaf.subject().isSecret() && !isEmpty(leaf.before()) && isEmpty(leaf.after()))
                         .forEach(leaf -> removed.add(change.path() + " " + leaf.field())));
-        return removed.advice(
-                        AdviceCode.REMOVES_SECRET,
-                        places -> "this change removes the secret " + places + remedy(write, "give it a value"))
-                .map(advice -> advice.running(write.revertCommand()));
+        return advice(
+                write,
+                AdviceCode.REMOVES_SECRET,
+                removed,
+                places -> "this change removes the secret " + places,
+                "give it a value");
     }
 
     /** Returns whether an edit can remove a value without saying so, as {@code null} does. */
@@ -147,7 +166,14 @@ final class LostValues {
         return side == null || side.value() == null || side.text().isEmpty();
     }
 
-    private static String remedy(AdvisedWrite write, String beforeCommit) {
-        return "; if that is not meant, " + (write.outcome().isCommitted() ? "revert the commit" : beforeCommit);
+    /** The way back from a commit is its revert, except for a folder, whose files would then differ from the tree. */
+    private static Stream<Advice> advice(
+            AdvisedWrite write, AdviceCode code, Places places, UnaryOperator<String> loss, String correction) {
+        String revert = write.intent().folder() == null ? write.revertCommand() : null;
+        return places.advice(
+                        code,
+                        at -> loss.apply(at) + "; if that is not meant, "
+                                + (revert == null ? correction : "revert the commit"))
+                .map(advice -> advice.running(revert));
     }
 }

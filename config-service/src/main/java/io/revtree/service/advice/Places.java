@@ -13,6 +13,14 @@ final class Places {
 
     private final List<String> first = new ArrayList<>();
     private long count;
+    private boolean isSample;
+
+    /** Returns an empty list for a search that sees only some places, and so cannot count the others. */
+    static Places ofSample() {
+        Places places = new Places();
+        places.isSample = true;
+        return places;
+    }
 
     static Places of(List<String> all) {
         Places places = new Places();
@@ -36,7 +44,7 @@ final class Places {
      * @param text returns the text for the list of the places
      */
     Stream<Advice> advice(AdviceCode code, UnaryOperator<String> text) {
-        String more = count > SHOWN_MAX ? " and " + (count - SHOWN_MAX) + " more" : "";
+        String more = count > SHOWN_MAX ? " and " + (isSample ? "others" : (count - SHOWN_MAX) + " more") : "";
         return first.stream().limit(1).map(place -> code.at(place, text.apply(String.join(", ", first) + more)));
     }
 }

@@ -61,8 +61,13 @@ final class Reversals {
         } else if (folder != null) {
             return ofFolder(write, folder.files(), folder.report());
         } else if (write.intent().mayBeOutdated()) {
-            return new Reversals(write, coverage(write.intent().edits()))
-                    .advice(commit -> true, "if the input is outdated, give it the values of that commit");
+            // An import has no base to merge with, so only this search notices that it overwrites a part of a
+            // colleague's edit.
+            Reversals reversals = new Reversals(write, coverage(write.intent().edits()));
+            return reversals.advice(
+                    commit -> !commit.author().equals(write.author())
+                            || reversals.keptValues(commit).isEmpty(),
+                    "if the input is outdated, give it the values of that commit");
         }
         // A reviewer cannot see the files, and so hears of every value that returns.
         return write.reviewsValues()
@@ -82,8 +87,9 @@ final class Reversals {
                 commit -> base != null
                         && (commit.sequence() <= base.sequence()
                                 || commit.parents().size() > 1)
-                        && !reversals.filesStemFrom(base),
-                "if this checkout is outdated, update it and apply it");
+                        && !reversals.filesStemFrom(base)
+                        && reversals.keptValues(commit).isEmpty(),
+                "unless this is a git revert, the checkout is outdated; update it and apply it");
     }
 
     /** Returns the test for the values that some edits decide. */
@@ -128,7 +134,7 @@ final class Reversals {
         };
     }
 
-    private Stream<Advice> advice(Predicate<Commit> canBeNewer, String remedy) {
+    private Stream<Advice> advice(Predicate<Commit> isNewer, String remedy) {
         Map<Commit, List<ValueChange>> reversed =
                 new TreeMap<>(Comparator.comparingLong(Commit::sequence).reversed());
         nodes().flatMap(path -> written.at(path).stream())
@@ -138,20 +144,19 @@ final class Reversals {
         return reversed.entrySet().stream().flatMap(entry -> {
             Commit commit = entry.getKey();
             ValueChange value = entry.getValue().get(0);
-            Places places = new Places();
+            Places places = Places.ofSample();
             entry.getValue().forEach(each -> places.add(each.toString()));
             Commit faulty = history.rolledBackBy(commit);
             if (faulty != null) {
-                return places.advice(
-                        AdviceCode.REPEATS_ROLLBACK,
-                        at -> "this change repeats " + named(faulty) + " at " + at
-                                + ", which was rolled back by commit " + Bridge.shortId(commit.id())
-                                + "; unless the cause is mended, correct the files");
+                return isCorrected(commit)
+                        ? Stream.empty()
+                        : places.advice(
+                                AdviceCode.REPEATS_ROLLBACK,
+                                at -> "this change repeats " + named(faulty) + " at " + at
+                                        + ", which was rolled back by commit " + Bridge.shortId(commit.id())
+                                        + "; unless the cause is mended, correct the files");
             }
-            return canBeNewer.test(commit)
-                            && keptValues(commit).isEmpty()
-                            && !isFirstLoad(commit, value)
-                            && !refillsContainer(value)
+            return isNewer.test(commit) && !isFirstLoad(commit, value) && !refillsContainer(value)
                     ? places.advice(
                             AdviceCode.UNDOES_COMMIT,
                             at -> "this change undoes " + named(commit) + " at " + at + "; " + remedy)
@@ -207,6 +212,19 @@ final class Reversals {
                 .map(ConfigChange::before)
                 .map(Message::toString)
                 .equals(written.change(path).map(ConfigChange::after).map(Message::toString));
+    }
+
+    /** Returns whether the files differ from a rolled-back commit in one of its values. Its other values are then meant to return. */
+    private boolean isCorrected(Commit rollback) {
+        ChangeSample changes = history.changes(rollback);
+        return changes.paths().stream()
+                .flatMap(path -> changes.at(path).stream())
+                .filter(value -> isInFiles.test(value.path(), value.field()))
+                .anyMatch(value -> written.keeps(value)
+                        || written.at(value.path()).stream()
+                                .filter(now -> now.field().equals(value.field()))
+                                .anyMatch(now -> !now.reverses(value)
+                                        || (now.addsNode() && !addsSameNode(rollback, now.path()))));
     }
 
     /** Returns the first values of a commit that the files have too. */

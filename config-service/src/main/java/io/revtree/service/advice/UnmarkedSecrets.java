@@ -38,9 +38,11 @@ final class UnmarkedSecrets {
         }
         return added.advice(
                 AdviceCode.UNMARKED_SECRET,
-                places -> "likely secrets are not marked, so the history keeps them in plain text: " + places
-                        + "; make their fields secrets with revtree schema --secret, and replace any that were committed."
-                        + " If a field is harmless, give it the option (revtree.not_secret) in its proto");
+                places -> "likely secrets are not marked, so the history "
+                        + (write.outcome().isCommitted() ? "keeps" : "would keep")
+                        + " them in plain text: " + places
+                        + "; remove and replace them. To store such values, an admin marks the"
+                        + " field in the schema with [(revtree.secret) = true], or if it is harmless with [(revtree.not_secret) = true]");
     }
 
     /** The nodes of an import are at hand, whereas those of its change must be decoded. */

@@ -1,17 +1,20 @@
 package io.revtree.service.request;
 
+import io.revtree.internal.proto.json.Misspelling;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The kinds of {@link Advice}. Pipelines name them, so a released one keeps its name and its meaning. */
 public enum AdviceCode {
     UNDOES_COMMIT("The input returns values to their state before a recent commit, so it may be outdated."),
-    REPEATS_ROLLBACK("The input brings back values that a rollback has removed."),
-    REMOVES_NODES("The input replaces a subtree, and lacks some of its nodes."),
+    REPEATS_ROLLBACK("The input brings back a change that was rolled back, without a correction."),
+    REMOVES_NODES("Nodes are removed because the input lacks them."),
     EMPTIES_NODE("The input has nothing but the key for a node that has values."),
     KEEPS_DRIFT("The tree still differs from the folder afterwards."),
     ALTERS_VALUE("A value is stored with another type or spelling than its file has."),
@@ -62,8 +65,15 @@ public enum AdviceCode {
         return Stream.of(values())
                 .filter(code -> code.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> RequestException.malformed("'" + name + "' is not a code of advice; the codes are "
-                        + String.join(", ", names(List.of(values())))));
+                .orElseThrow(() -> RequestException.malformed("'" + name + "' is not a code of advice; "
+                        + Objects.requireNonNullElseGet(
+                                suggestion(name),
+                                () -> "the codes are " + String.join(", ", names(List.of(values()))))));
+    }
+
+    private static @Nullable String suggestion(String name) {
+        String near = Misspelling.nearest(name, names(List.of(values())));
+        return near == null ? null : "did you mean " + near + "?";
     }
 
     /** Returns the names of some codes, sorted. */

@@ -70,7 +70,7 @@ record Advising(RootService service, RootHead head, ConfigBranch branch) {
     }
 
     Outcome ofWrite(Write write, Outcome outcome, PreviewProbe probe, WriteOptions options) {
-        return of(Intent.of(write, options.input()), outcome, probe, options, reliance -> reliance.of(write));
+        return of(Intent.of(write, options), outcome, probe, options, reliance -> reliance.of(write));
     }
 
     Outcome ofFolder(Folder folder, FolderReport report, Outcome outcome, PreviewProbe probe, WriteOptions options) {
@@ -83,7 +83,7 @@ record Advising(RootService service, RootHead head, ConfigBranch branch) {
     }
 
     Outcome ofSchema(Intent.NewSchema schema, Outcome outcome, PreviewProbe probe, WriteOptions options) {
-        return of(Intent.of(schema, options.input()), outcome, probe, options, reliance -> List.of());
+        return of(Intent.of(schema, options), outcome, probe, options, reliance -> List.of());
     }
 
     Outcome ofReview(CommitId merged, Outcome outcome, PreviewProbe probe, WriteOptions options) {
