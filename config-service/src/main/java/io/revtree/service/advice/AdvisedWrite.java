@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class AdvisedWrite {
 
     private final ConfigRoot root;
+    private final HaltCandidates halts;
     private final Permit permit;
     private final TreeService service;
     private final TreeHead head;
@@ -40,6 +41,7 @@ public final class AdvisedWrite {
     /** @param head the state on which the write began */
     public AdvisedWrite(
             ConfigRoot root,
+            HaltCandidates halts,
             Permit permit,
             TreeService service,
             TreeHead head,
@@ -48,6 +50,7 @@ public final class AdvisedWrite {
             Outcome outcome,
             WrittenChange change) {
         this.root = root;
+        this.halts = halts;
         this.permit = permit;
         this.service = service;
         this.head = head;
@@ -196,9 +199,8 @@ public final class AdvisedWrite {
                 : Bridge.CORE.reach(root, permit.readable(), branch(), made.id(), diff().moves());
     }
 
-    /** Returns the reconcilers that are worth asking for a halt. The answer ignores rights, so no advice may rest on it alone. */
     List<String> haltCandidates() {
-        return root.reconcilers().halted();
+        return outcome.isCommitted() ? halts.recent() : halts.present();
     }
 
     /** Returns the open proposals of the branch that others have made. */

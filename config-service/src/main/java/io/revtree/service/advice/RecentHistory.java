@@ -1,7 +1,6 @@
 package io.revtree.service.advice;
 
 import io.revtree.Commit;
-import io.revtree.CommitId;
 import io.revtree.ConfigDiff;
 import io.revtree.LogQuery;
 import io.revtree.PrunedRevisionException;
@@ -28,7 +27,7 @@ final class RecentHistory {
     private final TreeService service;
     private final TreeState head;
     private final LogQuery window;
-    private final Map<CommitId, ChangeSample> changes = new HashMap<>();
+    private final Map<Long, ChangeSample> changes = new HashMap<>();
     private final Map<String, List<Commit>> byNode = new HashMap<>();
 
     RecentHistory(AdvisedWrite write) {
@@ -55,7 +54,7 @@ final class RecentHistory {
     }
 
     ChangeSample changes(Commit commit) {
-        return changes.computeIfAbsent(commit.id(), absent -> {
+        return changes.computeIfAbsent(commit.sequence(), absent -> {
             ConfigDiff diff = write.diffOf(commit);
             return diff == null ? ChangeSample.of(service, List.of()) : ChangeSample.of(service, diff);
         });

@@ -105,8 +105,8 @@ record Advising(RootService service, RootHead head, ConfigBranch branch) {
         boolean hasState = !plain.isPreviewed() || plain.changeId() != null;
         Outcome outcome = probe.addTo(plain)
                 .relyingOn(hasState ? reliesOn.apply(new Reliance(head, branch, plain, change)) : List.of());
-        return outcome.advising(Advisors.of(
-                new AdvisedWrite(head.root, head.filter.permit(), service, head, intent, options, outcome, change)));
+        return outcome.advising(Advisors.of(new AdvisedWrite(
+                head.root, service.halts, head.filter.permit(), service, head, intent, options, outcome, change)));
     }
 
     private WrittenChange change(Intent intent, Outcome outcome, Bridge.@Nullable PreviewedCommit previewed) {

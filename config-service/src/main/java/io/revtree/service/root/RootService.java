@@ -32,6 +32,7 @@ import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
+import io.revtree.service.advice.HaltCandidates;
 import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.PermittedConfirmations;
 import io.revtree.service.filter.PermittedReconcilers;
@@ -64,6 +65,9 @@ public final class RootService implements TreeService {
     private final Permit permit;
     private final ReadFilter filter;
 
+    /** Shared by all callers. */
+    final HaltCandidates halts;
+
     /**
      * Creates a service whose commits have the root's author. Its user has the root, and so may reveal what that can.
      *
@@ -75,10 +79,12 @@ public final class RootService implements TreeService {
                 isStrict ? CommitOptions.standard().strict() : CommitOptions.standard(),
                 JsonCodec.ofSchemas(root::schemaOf, Schema::root, Schema::anyTypes)
                         .withSecrets(type -> root.schemaOf(type).secretFields()),
-                Access.byRoles(root).permit(new Identity("", Identity.Ceiling.ADMIN), Audit.NONE));
+                Access.byRoles(root).permit(new Identity("", Identity.Ceiling.ADMIN), Audit.NONE),
+                new HaltCandidates(root));
     }
 
-    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec, Permit permit) {
+    private RootService(ConfigRoot root, CommitOptions options, JsonCodec codec, Permit permit, HaltCandidates halts) {
+        this.halts = halts;
         this.root = root;
         this.options = options;
         this.codec = codec;
@@ -93,7 +99,7 @@ public final class RootService implements TreeService {
 
     /** Returns the service for one caller, who is the author of its commits. The call is cheap enough for each request. */
     public TreeService as(Permit permit) {
-        return new RootService(root, options.author(permit.caller().name()), codec, permit);
+        return new RootService(root, options.author(permit.caller().name()), codec, permit, halts);
     }
 
     /** Returns whether a caller may create and delete a branch, whether that exists or not. */

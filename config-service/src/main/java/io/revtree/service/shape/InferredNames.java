@@ -24,9 +24,13 @@ public final class InferredNames {
 
     /** Returns a name as an identifier of lower-case words between underscores. */
     public static String snake(String name) {
+        // The tables of the normalizer take long to load, and few names need them.
+        String plain = name.chars().allMatch(c -> c < 0x80)
+                ? name
+                : ACCENT.matcher(Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD))
+                        .replaceAll("");
         String words = WORD_BOUNDARY
-                .splitAsStream(ACCENT.matcher(Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD))
-                        .replaceAll(""))
+                .splitAsStream(plain)
                 .filter(word -> !word.isEmpty())
                 .collect(Collectors.joining("_"))
                 .toLowerCase(Locale.ROOT);

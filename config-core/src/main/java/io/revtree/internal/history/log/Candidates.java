@@ -62,7 +62,7 @@ final class Candidates {
             if (search != null) {
                 proposed(search, from, batch);
             }
-            if (batch.isEmpty() && from.equals(at)) {
+            if (batch.isEmpty() && at != null && from.id().equals(at.id())) {
                 walked(from, batch);
             }
         }

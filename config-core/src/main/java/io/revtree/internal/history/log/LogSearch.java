@@ -98,10 +98,9 @@ public final class LogSearch {
     /** Returns the first commit that a page leaves to the next one; null if the page may search to the end. */
     private @Nullable CommitObject endOfPage(CommitObject first, int limit) {
         boolean isEveryCommitSelected = path == null && query.authors().isEmpty() && query.message() == null;
-        // Clients that ask for a path alone rely on full pages.
-        boolean isPathAlone = query.withPath(null).equals(LogQuery.ALL);
         long last = first.sequence() - Math.max(LogPage.SEARCHED_MAX, limit);
-        if (isEveryCommitSelected || isPathAlone || last < 0) {
+        // Clients that ask for a path alone rely on full pages.
+        if (last < 0 || isEveryCommitSelected || query.withPath(null).equals(LogQuery.ALL)) {
             return null;
         }
         CommitObject end =
