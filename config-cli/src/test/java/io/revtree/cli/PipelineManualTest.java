@@ -268,6 +268,42 @@ class PipelineManualTest {
     }
 
     @Test
+    void aRefusedChangeStopsThePushesUntilTheRefusedDeviceIsCorrected() throws IOException {
+        revtree.file("config/devices/a.yaml", "vlan: 2");
+        revtree.file("config/devices/b.yaml", "vlan: 666");
+        run("apply", 1);
+
+        revtree.file("config/devices/a.yaml", "vlan: 3");
+        run("plan", 1);
+
+        revtree.file("config/devices/b.yaml", "vlan: 4");
+        run("plan", 0);
+        run("apply", 0);
+        assertThat(devices).isEqualTo(Map.of("/devices/a", 3, "/devices/b", 4));
+    }
+
+    @Test
+    void aFurtherCommitToAProposalDoesNotHideItsLosses() {
+        revtree.file("config/devices/a.yaml", "{}");
+        revtree.file("config/devices/b.yaml", "vlan: 1");
+        revtree.run("apply", folder(), "--propose");
+        revtree.run("rm", "/devices/b", "--branch", "proposals/1");
+
+        assertThat(revtree.run("proposals", "1").out()).contains("[empties-node]", "[removes-nodes]");
+        assertThat(revtree.run("land", "1", "--fail-on", "empties-node").code()).isEqualTo(1);
+    }
+
+    @Test
+    void aStoppedDryRunPrintsItsChange() {
+        revtree.file("config/devices/a.yaml", "{}");
+
+        CommandLineRun.Result stopped = revtree.run("apply", folder(), "--dry-run", "--fail-on", "empties-node");
+
+        assertThat(stopped.code()).isEqualTo(1);
+        assertThat(stopped.out()).contains("/devices/a vlan");
+    }
+
+    @Test
     void aRerunSettlesTheCommitOfACancelledRun() throws IOException {
         revtree.file("config/devices/a.yaml", "vlan: 2");
         revtree.run("apply", folder(), "--confirm-within", "1h");
@@ -316,7 +352,10 @@ class PipelineManualTest {
         run("plan", 1);
         run("apply", 1);
 
-        assertThat(runner.resolve("comment")).content().contains("/adapters/x vendor", "[unmarked-secret]");
+        assertThat(runner.resolve("comment"))
+                .content()
+                .contains("/adapters/x vendor", "[unmarked-secret]")
+                .doesNotContain("hunter2");
         assertThat(root.refresh().exists("/adapters/x")).isFalse();
     }
 

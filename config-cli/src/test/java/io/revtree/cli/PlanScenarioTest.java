@@ -39,7 +39,7 @@ class PlanScenarioTest {
         }
         revtree.file("config/revtree.yaml", "name: config\npatterns: ['/devices/*']\n");
         Stream.of("a", "b", "c").forEach(id -> device(id, "vlan: 1"));
-        run("apply config --exact --prune").commit();
+        assertThat(run("apply config --exact --prune").code()).isZero();
     }
 
     @AfterEach
@@ -228,7 +228,7 @@ class PlanScenarioTest {
         assertThat(run("apply config").err()).contains("1 node without a file stays");
         assertThat(run("plan config --prune --out change.plan --exit-code").code())
                 .isEqualTo(4);
-        run("apply change.plan --prune").commit();
+        assertThat(run("apply change.plan --prune").err()).contains("/devices/c", "[removes-nodes]");
         run("ls /devices").prints("a", "b");
 
         Files.delete(folder.resolve("config/devices/a.yaml"));

@@ -19,7 +19,7 @@ class FailOnTest {
             put(fleet, "", "{\"id\":\"n\",\"dns\":[\"b\"]}");
 
             HttpResponse<String> outdated = put(fleet, "?fail_on=undoes-commit", older);
-            HttpResponse<String> empty = put(fleet, "?fail_on=empties-node", "{}");
+            HttpResponse<String> empty = put(fleet, "?fail_on=empties-node", "{\"id\":\"n\"}");
 
             assertThat(outdated.statusCode()).as(outdated.body()).isEqualTo(422);
             assertThat(empty.statusCode()).as(empty.body()).isEqualTo(422);

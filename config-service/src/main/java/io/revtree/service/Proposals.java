@@ -2,6 +2,7 @@ package io.revtree.service;
 
 import io.revtree.ChangeId;
 import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.Passage;
 import io.revtree.status.Deadline;
 import java.util.List;

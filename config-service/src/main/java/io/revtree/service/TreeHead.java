@@ -7,6 +7,7 @@ import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;

@@ -182,6 +182,22 @@ class ReversalsTest {
     }
 
     @Test
+    void aWriteThatIsToFailSearchesFurtherBack() {
+        IntFunction<String> rows = vlan -> IntStream.range(0, 120)
+                .mapToObj(i -> "a" + i + "," + vlan + "\n")
+                .collect(Collectors.joining());
+        assertThat(load("anna", COMMIT, rows.apply(1))).isEmpty();
+        network.commit("main", "bob", 9, "/devices/d1");
+        IntStream.range(10, 90).forEach(vlan -> network.commit("main", "bob", vlan, "/devices/d0"));
+        String outdated = rows.apply(2) + "d1,1";
+
+        assertThat(load("anna", DRY_RUN.failingOn(Set.of(AdviceCode.UNDOES_COMMIT)), outdated))
+                .singleElement()
+                .asString()
+                .contains("by bob at /devices/d1 vlan");
+    }
+
+    @Test
     void aCallerHearsOnlyOfReadableNodes() {
         network.grants.put("team", List.of(Grant.writing("/devices/d1/**")));
         network.commit("main", "bob", 9, "/devices/d0", "/devices/d1");

@@ -50,8 +50,8 @@ public record AdviceLines(Terminal terminal, UnaryOperator<String> nextCommand) 
 
     private static CommandFault failure(AdviceException stopped) {
         return new CommandFault(
-                "stopped by " + stopped.codes() + "; nothing was committed. If the change is meant, repeat the command"
-                        + " with a --fail-on that leaves this out, or with --fail-on ''",
+                "stopped by " + stopped.codes()
+                        + "; nothing was committed. To allow the change, leave that out of --fail-on, or give --fail-on ''",
                 stopped);
     }
 }

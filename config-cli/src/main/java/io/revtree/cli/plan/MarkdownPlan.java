@@ -48,7 +48,15 @@ final class MarkdownPlan {
             blocks.add(new Block(new PlanReport.Section(
                     "Reach", lines -> reach.forEach(each -> lines.accept("~ " + SummaryLines.reach(each))))));
         }
-        plan.sections().forEach(section -> blocks.add(new Block(section)));
+        // A comment outlives the commit that has the password.
+        boolean hasPassword = failOn.contains(AdviceCode.UNMARKED_SECRET)
+                && advice.stream().anyMatch(each -> each.isAnyOf(Set.of(AdviceCode.UNMARKED_SECRET)));
+        if (hasPassword) {
+            out.line("");
+            out.line("The values are left out, since one of them looks like a password.");
+        } else {
+            plan.sections().forEach(section -> blocks.add(new Block(section)));
+        }
         share(blocks);
         blocks.forEach(block -> block.print(out));
         if (plan.changeId() != null) {

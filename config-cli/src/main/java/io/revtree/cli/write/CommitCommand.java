@@ -261,6 +261,7 @@ public abstract class CommitCommand extends ServiceCommand {
         if (preview.changes().isEmpty()) {
             note("nothing would change");
         }
+        out.flush();
         AdviceLines.failIfAny(preview.advice(), failOn.codes(terminal()));
     }
 }

@@ -119,6 +119,11 @@ public interface Bridge {
         return CORE.compiled(one) == CORE.compiled(other);
     }
 
+    /** Returns the target whose failure has caused a rollback, or several with commas; null if its message names none. */
+    static @Nullable String failedTargetOf(Commit rollback) {
+        return Listing.targetIn(rollback.message());
+    }
+
     /** Returns the lines of the lists in a rollback's message: the places that stay, and the violations that remain. */
     static List<String> listsOfRollback(Commit rollback) {
         return Listing.linesIn(rollback.message());

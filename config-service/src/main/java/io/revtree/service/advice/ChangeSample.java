@@ -26,13 +26,17 @@ final class ChangeSample {
     private final Map<String, Optional<ConfigChange>> byPath = new HashMap<>();
     private final Map<String, List<ValueChange>> values = new HashMap<>();
     private @Nullable List<ConfigChange> first;
-    private int lookups;
+    private int lookupsLeft;
 
     private ChangeSample(
-            TreeService service, Supplier<List<ConfigChange>> readFirst, Function<String, List<ConfigChange>> lookup) {
+            TreeService service,
+            int effort,
+            Supplier<List<ConfigChange>> readFirst,
+            Function<String, List<ConfigChange>> lookup) {
         this.service = service;
         this.readFirst = readFirst;
         this.lookup = lookup;
+        this.lookupsLeft = LOOKUPS_MAX * effort;
     }
 
     /** Most commits are only asked about single nodes, which is far cheaper in a large one. */
@@ -44,8 +48,9 @@ final class ChangeSample {
         return first;
     }
 
-    static ChangeSample of(TreeService service, ConfigDiff diff) {
-        return new ChangeSample(service, () -> diff.changes(FIRST_MAX), path -> {
+    /** @param effort the factor for the number of further nodes */
+    static ChangeSample of(TreeService service, ConfigDiff diff, int effort) {
+        return new ChangeSample(service, effort, () -> diff.changes(FIRST_MAX), path -> {
             try {
                 return diff.changesWithin(path, 1);
             } catch (NodeNotFoundException e) {
@@ -57,7 +62,7 @@ final class ChangeSample {
     /** Returns a sample of a list, which may compute its changes while they are read. */
     static ChangeSample of(TreeService service, List<ConfigChange> all) {
         Map<String, Integer> positions = new HashMap<>();
-        return new ChangeSample(service, () -> all.stream().limit(FIRST_MAX).toList(), path -> {
+        return new ChangeSample(service, 1, () -> all.stream().limit(FIRST_MAX).toList(), path -> {
             if (positions.isEmpty()) {
                 all.forEach(change -> positions.put(change.path(), positions.size()));
             }
@@ -77,7 +82,7 @@ final class ChangeSample {
 
     /** Returns the change of a node; empty if it has none, or if the lookups are used up. */
     Optional<ConfigChange> change(String path) {
-        if (!byPath.containsKey(path) && (first == null || !isComplete()) && lookups++ < LOOKUPS_MAX) {
+        if (!byPath.containsKey(path) && (first == null || !isComplete()) && lookupsLeft-- > 0) {
             byPath.put(
                     path,
                     lookup.apply(path).stream()

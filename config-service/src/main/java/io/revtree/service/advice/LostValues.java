@@ -56,10 +56,15 @@ final class LostValues {
     /** A first import has nothing to remove, and need not be compared. */
     private static boolean mayRemoveNodes(AdvisedWrite write) {
         return write.intent().folder() != null
+                || reviewsFiles(write)
                 || (write.intent().mayBeOutdated()
                         && write.intent().edits().stream()
                                 .anyMatch(edit -> (edit instanceof Edit.Put || edit instanceof Edit.PutChildren)
                                         && hasNodesBelow(write.before(), edit.path())));
+    }
+
+    private static boolean reviewsFiles(AdvisedWrite write) {
+        return write.options().input().isFromFiles() && write.reviewsValues();
     }
 
     private static boolean hasNodesBelow(TreeState state, String path) {
@@ -79,7 +84,7 @@ final class LostValues {
     /** A failed generator leaves an empty file. */
     static Stream<Advice> emptiedNodes(AdvisedWrite write) {
         Intent.AppliedFolder folder = write.intent().folder();
-        if (!write.hasChange() || (folder == null && !write.intent().mayBeOutdated())) {
+        if (!write.hasChange() || (folder == null && !write.intent().mayBeOutdated() && !reviewsFiles(write))) {
             return Stream.empty();
         }
         Places emptied = new Places();
@@ -90,6 +95,12 @@ final class LostValues {
         };
         if (folder != null) {
             folder.files().files().forEach(check);
+        } else if (reviewsFiles(write)) {
+            write.diff().forEach(change -> {
+                if (change.kind() == ChangeKind.UPDATE) {
+                    check.accept(change.path(), Objects.requireNonNull(change.after()));
+                }
+            });
         }
         for (Edit edit : write.intent().edits()) {
             if (edit instanceof Edit.Put put) {

@@ -23,6 +23,7 @@ final class RecentHistory {
     /** The limit of the search for a caller who may not read the time of the oldest searched commit. */
     private static final Duration AGE_MAX = Duration.ofDays(30);
 
+    private final int effort;
     private final AdvisedWrite write;
     private final TreeService service;
     private final TreeState head;
@@ -30,7 +31,9 @@ final class RecentHistory {
     private final Map<Long, ChangeSample> changes = new HashMap<>();
     private final Map<String, List<Commit>> byNode = new HashMap<>();
 
-    RecentHistory(AdvisedWrite write) {
+    /** @param effort the factor for the number of the last commits of the branch */
+    RecentHistory(AdvisedWrite write, int effort) {
+        this.effort = effort;
         this.write = write;
         this.service = write.service();
         this.head = write.before();
@@ -43,7 +46,7 @@ final class RecentHistory {
 
     /** Returns the last commits of the branch, newest first. */
     List<Commit> commits() {
-        return head.log(window, BRANCH_COMMITS_MAX).commits();
+        return head.log(window, BRANCH_COMMITS_MAX * effort).commits();
     }
 
     /** Returns the last commits at or below a node, newest first. */
@@ -56,7 +59,7 @@ final class RecentHistory {
     ChangeSample changes(Commit commit) {
         return changes.computeIfAbsent(commit.sequence(), absent -> {
             ConfigDiff diff = write.diffOf(commit);
-            return diff == null ? ChangeSample.of(service, List.of()) : ChangeSample.of(service, diff);
+            return diff == null ? ChangeSample.of(service, List.of()) : ChangeSample.of(service, diff, effort);
         });
     }
 

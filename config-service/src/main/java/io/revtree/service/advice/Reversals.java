@@ -38,7 +38,12 @@ import java.util.stream.Stream;
 final class Reversals {
     private static final int NODES_MAX = 10;
     private static final int KEPT_VALUES_MAX = 3;
+    private static final Set<AdviceCode> CODES = Set.of(AdviceCode.UNDOES_COMMIT, AdviceCode.REPEATS_ROLLBACK);
 
+    /** The factor for the numbers of examined nodes and commits if the write is to fail on this advice, and so relies on it. */
+    private static final int EFFORT_TO_FAIL = 50;
+
+    private final int effort;
     private final TreeService service;
     private final TreeState head;
     private final RecentHistory history;
@@ -47,10 +52,11 @@ final class Reversals {
 
     /** @param isInFiles tells whether the files decide a field of a node, or with {@link FieldPath#NODE} its existence */
     private Reversals(AdvisedWrite write, BiPredicate<String, FieldPath> isInFiles) {
+        this.effort = write.options().failOn().stream().anyMatch(CODES::contains) ? EFFORT_TO_FAIL : 1;
         this.service = write.service();
         this.head = write.before();
-        this.history = new RecentHistory(write);
-        this.written = ChangeSample.of(service, write.diff());
+        this.history = new RecentHistory(write, effort);
+        this.written = ChangeSample.of(service, write.diff(), effort);
         this.isInFiles = isInFiles;
     }
 
@@ -176,7 +182,7 @@ final class Reversals {
         return Stream.concat(overwritten, written.paths().stream())
                 .filter(path -> !written.followsAncestor(path))
                 .distinct()
-                .limit(NODES_MAX);
+                .limit((long) NODES_MAX * effort);
     }
 
     private boolean isReversed(ValueChange earlier) {
@@ -214,17 +220,27 @@ final class Reversals {
                 .equals(written.change(path).map(ConfigChange::after).map(Message::toString));
     }
 
-    /** Returns whether the files differ from a rolled-back commit in one of its values. Its other values are then meant to return. */
+    /**
+     * Returns whether the files differ from a rolled-back commit in one of its values. Its other values are then meant to return. If it has
+     * failed at a node that it changed, only a value of that node counts.
+     */
     private boolean isCorrected(Commit rollback) {
         ChangeSample changes = history.changes(rollback);
-        return changes.paths().stream()
-                .flatMap(path -> changes.at(path).stream())
-                .filter(value -> isInFiles.test(value.path(), value.field()))
-                .anyMatch(value -> written.keeps(value)
-                        || written.at(value.path()).stream()
-                                .filter(now -> now.field().equals(value.field()))
-                                .anyMatch(now -> !now.reverses(value)
-                                        || (now.addsNode() && !addsSameNode(rollback, now.path()))));
+        String failed = Bridge.failedTargetOf(rollback);
+        List<String> atFailed = failed == null || failed.contains(", ")
+                ? List.of()
+                : service.summary(rollback, failed, NODES_MAX).stream()
+                        .map(ConfigChange::path)
+                        .toList();
+        return (atFailed.isEmpty() ? changes.paths() : atFailed)
+                .stream()
+                        .flatMap(path -> changes.at(path).stream())
+                        .filter(value -> isInFiles.test(value.path(), value.field()))
+                        .anyMatch(value -> written.keeps(value)
+                                || written.at(value.path()).stream()
+                                        .filter(now -> now.field().equals(value.field()))
+                                        .anyMatch(now -> !now.reverses(value)
+                                                || (now.addsNode() && !addsSameNode(rollback, now.path()))));
     }
 
     /** Returns the first values of a commit that the files have too. */

@@ -66,15 +66,14 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
         return permit.readsAll() || (whole != null && whole.firstChange(Region.ALL, permit.readable()) == null);
     }
 
-    /** Returns the options of the merge, for its advice. The advice that the proposer got counts while the branch has no further commit. */
+    /** Returns the options of the merge, for its advice. The advice that the proposer got counts while the branch has no further commit. Any other change may have come from files. */
     WriteOptions mergeOptions(int changesMax) {
-        boolean isAsProposed = entry.getHead().equals(StoredProposals.text(diff.head()));
-        List<Advice> advice = isAsProposed && entry.getAdviceCount() > 0 && isAllReadable()
-                ? StoredProposals.advice(entry, permit)
-                : List.of();
+        boolean isRequestKnown =
+                entry.getOwnsBranch() && entry.getHead().equals(StoredProposals.text(diff.head())) && isAllReadable();
+        List<Advice> advice = isRequestKnown ? StoredProposals.advice(entry, permit) : List.of();
         return new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
                 .confirming(StoredProposals.deadline(entry))
-                .readFrom(new WriteInput(false, List.of(), advice));
+                .readFrom(new WriteInput(!isRequestKnown, List.of(), advice));
     }
 
     /** Returns the proposal with only the status that its record has. */

@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A list in the message of a commit: its first lines, and the number of all. Two of them fit into a message. Not thread-safe. */
 public final class Listing {
@@ -11,6 +12,8 @@ public final class Listing {
 
     private static final String PARAGRAPH = "\n\n";
     private static final String ITEM = "\n  ";
+
+    private static final String TARGET = PARAGRAPH + "The target was ";
 
     private final List<String> lines = new ArrayList<>();
     private long count;
@@ -37,6 +40,19 @@ public final class Listing {
                         + ITEM
                         + String.join(ITEM, lines)
                         + (count > lines.size() ? ITEM + "and " + (count - lines.size()) + " more" : "");
+    }
+
+    /** Returns the paragraph that names the target at which a commit has failed; nothing if there is none. */
+    static String ofTarget(String path) {
+        return path.isEmpty() ? "" : TARGET + DeadlineRecords.line(path, 500);
+    }
+
+    /** Returns the target that a stored message names; null if it names none. */
+    public static @Nullable String targetIn(String message) {
+        int start = message.indexOf(TARGET);
+        return start < 0
+                ? null
+                : message.substring(start + TARGET.length()).lines().findFirst().orElse(null);
     }
 
     /**

@@ -90,9 +90,7 @@ final class RollbackAttempt implements CommitAttempt {
         if (isMerged || !(result instanceof RollbackTree tree)) {
             return new BranchUpdate.Change(head.tree());
         }
-        String failure = entry.getFailedTarget().isEmpty()
-                ? ""
-                : "\n\nThe target was " + DeadlineRecords.line(entry.getFailedTarget(), 500);
+        String failure = Listing.ofTarget(entry.getFailedTarget());
         String body =
                 failure + tree.overwritten().under("Later commits have changed these places, which stay as they are:");
         return new BranchUpdate.DeadlineEnd(tree.treeFor(head), null, findings -> body + violations(findings));
