@@ -238,7 +238,7 @@ class PlanScenarioTest {
                 .doesNotContain("--prune");
         assertThat(run("apply config --prune").err()).contains("--allow-empty");
         run("ls /devices").prints("a", "b");
-        run("apply config --prune --allow-empty").commit();
+        assertThat(run("apply config --prune --allow-empty").err()).contains("removes 2 nodes");
         run("ls /devices").prints();
     }
 

@@ -154,7 +154,10 @@ class ProposedWriteTest {
         assertThat(write("main", RAISE, DRY_RUN).kind()).isEqualTo(Outcome.Kind.PREVIEWED);
         assertThat(write("main", set(PROTECTED, "vlan=1"), PROPOSE)).isEqualTo(Outcome.UNCHANGED);
         assertRefused(Reason.FORBIDDEN, THIRD, () -> write("main", set(THIRD, "vlan=9"), PROPOSE));
-        assertRefused(Reason.MALFORMED, "within the rules", () -> write("main", RAISE, PROPOSE.waiving(true, false)));
+        assertRefused(
+                Reason.MALFORMED,
+                "cannot ignore the tree's rules",
+                () -> write("main", RAISE, PROPOSE.waiving(true, false)));
         assertThatThrownBy(() -> network.service(checked, "anna").head(null).write(RAISE, PROPOSE))
                 .isInstanceOf(RuleViolationException.class);
 
