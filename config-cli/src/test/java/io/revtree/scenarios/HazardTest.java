@@ -95,7 +95,7 @@ class HazardTest {
             assertStopped("the proposal", at, code, () -> at.send(input, Map.of("fail_on", code, "propose", "true")));
         }
 
-        long id = at.door().proposals(true).size() + 1;
+        long id = at.door().proposals(true).size() + 1L;
         assertCodes("the proposal", at.send(input, Map.of("propose", "true")), codes);
         assertCodes("the review", at.review(id), hazard.reviewCodes());
         for (String code : hazard.reviewCodes()) {
