@@ -218,10 +218,12 @@ public record Outcome(
     /** Returns the texts of the advice about inheritance and proposed branches, for clients that do not know {@code advice}. */
     @Bind(value = OMIT_EMPTY, after = "advice")
     public List<String> warnings() {
-        return advice.stream()
-                .filter(each -> each.isAnyOf(WARNINGS))
-                .map(Advice::text)
-                .toList();
+        return advice.isEmpty()
+                ? List.of()
+                : advice.stream()
+                        .filter(each -> each.isAnyOf(WARNINGS))
+                        .map(Advice::text)
+                        .toList();
     }
 
     private Outcome with(

@@ -32,6 +32,7 @@ public final class AdvisedWrite {
     private final Permit permit;
     private final TreeService service;
     private final TreeHead head;
+    private final Schema schema;
     private final Intent intent;
     private final WriteOptions options;
     private final Outcome outcome;
@@ -54,6 +55,7 @@ public final class AdvisedWrite {
         this.permit = permit;
         this.service = service;
         this.head = head;
+        this.schema = head.schema();
         this.intent = intent;
         this.options = options;
         this.outcome = outcome;
@@ -70,7 +72,7 @@ public final class AdvisedWrite {
 
     /** Returns the schema on which the write began. Unlike the states, it costs no read. */
     Schema schema() {
-        return head.schema();
+        return schema;
     }
 
     String author() {

@@ -1,6 +1,7 @@
 package io.revtree.service.advice;
 
 import io.revtree.service.request.Advice;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -56,7 +57,11 @@ public final class Advisors {
         Set<Advice> all = new LinkedHashSet<>(write.options().input().advice());
         for (Function<AdvisedWrite, Stream<Advice>> advisor : ALL) {
             try {
-                all.addAll(advisor.apply(write).limit(ADVICE_MAX).toList());
+                // Most streams are empty, and an iterator builds no pipeline for them.
+                Iterator<Advice> found = advisor.apply(write).iterator();
+                for (int i = 0; i < ADVICE_MAX && found.hasNext(); i++) {
+                    all.add(found.next());
+                }
             } catch (RuntimeException e) {
                 // A commit that has landed must not appear to fail. A caller with fail_on must not pass unchecked.
                 if (write.options().isDryRun() && !write.options().failOn().isEmpty()) {

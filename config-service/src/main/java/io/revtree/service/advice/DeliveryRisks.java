@@ -44,9 +44,10 @@ final class DeliveryRisks {
 
     static Stream<Advice> halts(AdvisedWrite write) {
         Commit made = write.outcome().commit();
-        return !write.hasChange()
+        List<String> names = write.hasChange() ? write.haltCandidates() : List.of();
+        return names.isEmpty()
                 ? Stream.empty()
-                : write.haltCandidates().stream()
+                : names.stream()
                         .flatMap(name -> made == null
                                 ? mayBeHeld(write, name)
                                 : held(write.service().reconcilers(), name, made));

@@ -5,6 +5,7 @@ import io.revtree.service.TreeService;
 import io.revtree.service.request.Advice;
 import io.revtree.service.request.AdviceCode;
 import io.revtree.status.DeadlineStatus;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The advice about open proposals and unconfirmed commits that a write gets involved with. */
@@ -13,9 +14,10 @@ final class PendingDecisions {
     private PendingDecisions() {}
 
     static Stream<Advice> reviews(AdvisedWrite write) {
-        return !write.hasChange()
+        List<Long> proposals = write.hasChange() ? write.proposalsOfOthers() : List.of();
+        return proposals.isEmpty()
                 ? Stream.empty()
-                : write.proposalsOfOthers().stream()
+                : proposals.stream()
                         .map(
                                 id -> AdviceCode.BRANCH_IN_REVIEW.at(
                                         write.branch(),

@@ -54,11 +54,13 @@ public enum AdviceCode {
      * @throws RequestException if one is unknown, since a mistyped code would stop nothing
      */
     public static Set<AdviceCode> parse(List<String> lists) {
-        return lists.stream()
-                .flatMap(list -> Stream.of(list.split("[,\\s]+", -1)))
-                .filter(name -> !name.isEmpty())
-                .map(AdviceCode::named)
-                .collect(Collectors.toUnmodifiableSet());
+        return lists.isEmpty()
+                ? Set.of()
+                : lists.stream()
+                        .flatMap(list -> Stream.of(list.split("[,\\s]+", -1)))
+                        .filter(name -> !name.isEmpty())
+                        .map(AdviceCode::named)
+                        .collect(Collectors.toUnmodifiableSet());
     }
 
     private static AdviceCode named(String name) {
