@@ -10,6 +10,7 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
@@ -247,6 +248,14 @@ public interface Bridge {
     /** Returns the first digits of a commit's id, as texts for people have it. */
     static String shortId(CommitId id) {
         return CommitObject.shortId(id.blob());
+    }
+
+    /** Returns a path and all paths above it, ending with the root. */
+    static Stream<String> pathAndAncestors(String path) {
+        return Stream.concat(
+                Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
+                        .map(ConfigPath::toString),
+                Stream.of("/"));
     }
 
     /** Returns the largest groups of failures of each reconciler. */

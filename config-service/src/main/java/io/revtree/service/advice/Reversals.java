@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * Finds the recent commits that a write from files undoes: edits that are newer than the files, and rollbacks of their values.
  *
  * <p>Files do not tell their age, so their values must. They predate a commit if they return a value to its state before that commit, and
- * have no other value of it. The search examines a fixed number of nodes and commits by ordinary reads of the service, and so has the
- * caller's rights. For one write.
+ * have no other value of it. For an import and another author's commit, one such value is enough. The search examines a bounded number of
+ * nodes and commits by ordinary reads of the service, and so has the caller's rights. For one write.
  */
 final class Reversals {
     private static final int NODES_MAX = 10;
@@ -110,21 +110,12 @@ final class Reversals {
                         || (update.patch() instanceof Patch.Fields fields
                                 && fields.names().stream().map(FieldPath::parse).anyMatch(field::startsWith));
             }
-            return upwards(path).stream()
+            return Bridge.pathAndAncestors(path)
                     .map(byPath::get)
                     .anyMatch(edit -> edit instanceof Edit.PutChildren
                             || (edit instanceof Edit.Put put
                                     && (put.isWhole() || put.path().equals(path))));
         };
-    }
-
-    /** Returns a path and all paths above it. */
-    private static List<String> upwards(String path) {
-        return Stream.concat(
-                        Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
-                                .map(ConfigPath::toString),
-                        Stream.of("/"))
-                .toList();
     }
 
     /** Returns the test for the values on which the files of a folder and the resulting tree agree. */
@@ -133,7 +124,7 @@ final class Reversals {
         ChangeSample drift = ChangeSample.of(service, report.drift());
         Set<String> withoutFile = Set.copyOf(report.removals());
         return (path, field) -> {
-            List<String> upwards = upwards(path);
+            List<String> upwards = Bridge.pathAndAncestors(path).toList();
             return upwards.stream().anyMatch(patterns::isFile)
                     && upwards.stream().noneMatch(withoutFile::contains)
                     && drift.keeps(new ValueChange(path, field, null, null));

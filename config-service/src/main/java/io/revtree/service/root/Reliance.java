@@ -9,11 +9,11 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigException;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
 import io.revtree.FilePatterns;
 import io.revtree.folder.FolderReport;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.Outcome;
 import io.revtree.service.advice.LayerLookup;
 import io.revtree.service.advice.WrittenChange;
@@ -64,7 +64,8 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
             return isOneValue ? ofLayers() : ofEdits(edits::edits);
         }
         if (write instanceof Write.Restore restore) {
-            return of(waiting -> value -> upwards(value.path).anyMatch(spelled(restore.path())::equals));
+            return of(
+                    waiting -> value -> Bridge.pathAndAncestors(value.path).anyMatch(spelled(restore.path())::equals));
         }
         if (write instanceof Write.Revert revert) {
             return ofCommits(revert.revisions());
@@ -96,7 +97,7 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
             Map<String, List<Edit>> byPath =
                     edits.get().stream().collect(Collectors.groupingBy(edit -> spelled(edit.path())));
             IdentityHashMap<Edit, Predicate<Value>> tried = new IdentityHashMap<>();
-            return value -> upwards(value.path)
+            return value -> Bridge.pathAndAncestors(value.path)
                     .flatMap(path -> byPath.getOrDefault(path, List.of()).stream())
                     .anyMatch(edit -> edit instanceof Edit.Update
                             ? spelled(edit.path()).equals(value.path)
@@ -168,8 +169,8 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
             Set<String> withoutFile = Set.copyOf(report.removals());
             return among(report.drift())
                     .negate()
-                    .and(value -> upwards(value.path).anyMatch(files::isFile)
-                            && upwards(value.path).noneMatch(withoutFile::contains));
+                    .and(value -> Bridge.pathAndAncestors(value.path).anyMatch(files::isFile)
+                            && Bridge.pathAndAncestors(value.path).noneMatch(withoutFile::contains));
         });
     }
 
@@ -249,14 +250,6 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
 
     private String spelled(String path) {
         return head.snapshot.canonicalPath(path).toString();
-    }
-
-    /** Returns a path and all paths above it. */
-    private static Stream<String> upwards(String path) {
-        return Stream.concat(
-                Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
-                        .map(ConfigPath::toString),
-                Stream.of("/"));
     }
 
     private Confirmations confirmations() {
