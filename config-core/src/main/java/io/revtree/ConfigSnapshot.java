@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.check.rules.RuledState;
+import io.revtree.internal.check.rules.RuledView;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.Revealer;
 import io.revtree.internal.check.secrets.SingleSecret;
@@ -598,8 +598,10 @@ public final class ConfigSnapshot extends AbstractConfigView {
                 : inherited.checking(revealing.hooks, revealing.secrets, revealing.plain);
     }
 
-    private RuledState ruled() {
-        return repository.checks().rules().state(commit.schema(), tree, tree, "");
+    private RuledView ruled() {
+        return new RuledView(
+                repository.checks().rules().state(commit.schema(), tree, tree, ""),
+                tree.context().rootType());
     }
 
     /** Returns the repository after reading which commits other processes pruned. */

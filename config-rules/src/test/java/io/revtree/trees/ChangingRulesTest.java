@@ -7,9 +7,12 @@ import com.google.protobuf.Any;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Migration;
+import io.revtree.Reference;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SchemaMismatchException;
@@ -20,6 +23,7 @@ import io.revtree.trees.changing.EstateProtos.Alarm;
 import io.revtree.trees.changing.EstateProtos.Estate;
 import io.revtree.trees.changing.EstateProtos.Owner;
 import io.revtree.trees.changing.EstateProtos.Room;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -262,6 +266,43 @@ class ChangingRulesTest {
         assertThat(stored().references())
                 .isEqualTo(Map.of("changing.Room.holder", "../../holders", "changing.Alarm.code", "/holders"));
         assertAllEnforced();
+    }
+
+    @Test
+    void theReferencesAndViolationsOfAnOldCommitHaveTheProgramsPaths() {
+        create(generated().refersTo(OWNER, "/owners"));
+        try (ConfigRoot root = ConfigRoot.load(store, Estate.getDefaultInstance())) {
+            root.add("/owners", Owner.newBuilder().setId("ann").setMail("a").build());
+            root.with(CommitOptions.standard().ignoreRules())
+                    .add(
+                            "/rooms",
+                            Room.newBuilder()
+                                    .setId("r")
+                                    .setOwner("ann")
+                                    .setSize(999)
+                                    .build());
+            root.tag("old");
+        }
+        Schema.Builder program = version()
+                .renamed("Estate.rooms", "halls")
+                .renamed("Estate.owners", "holders")
+                .schema();
+        upgrade("main", program);
+
+        try (ConfigRoot root = ConfigRoot.builder(store, program.build()).load()) {
+            ConfigSnapshot old = root.at("old");
+            Reference reference = new Reference("/halls/r", "owner", "/holders/ann");
+            List<Violation> violations = new ArrayList<>();
+            old.checkRules(violations::add);
+
+            assertThat(old.exists("/halls/r")).isTrue();
+            assertThat(old.referencesTo("/holders/ann")).containsExactly(reference);
+            assertThat(old.referencesFrom("/halls/r")).containsExactly(reference);
+            assertThat(old.referredContainers("/halls/r")).containsExactly(Map.entry(OWNER, "/holders"));
+            assertThat(violations).extracting(Violation::path).containsExactly("/halls/r");
+            assertThat(old.within(root.head().region(List.of("/holders/*"))).referencesTo("/"))
+                    .isEmpty();
+        }
     }
 
     @Test

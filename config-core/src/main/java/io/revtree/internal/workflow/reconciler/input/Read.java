@@ -9,6 +9,7 @@ import io.revtree.NotAContainerException;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.object.Envelope;
+import io.revtree.internal.tree.path.PathTranslation;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.reconciler.input;
+package io.revtree.internal.tree.path;
 
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.key.Key;
