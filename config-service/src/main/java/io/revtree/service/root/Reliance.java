@@ -157,7 +157,8 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
     /** Returns those of a write that repeats changes. */
     private List<DeadlineStatus> ofChange(Supplier<List<ConfigDiff>> changes) {
         return of(waiting -> {
-            List<ConfigDiff> diffs = changes.get();
+            List<ConfigDiff> diffs =
+                    changes.get().stream().map(head.filter::diff).toList();
             return value -> diffs.stream().anyMatch(diff -> isIn(diff, value));
         });
     }
@@ -204,7 +205,7 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
         if (head.root.at(waiting).commit().sequence() > before.sequence()) {
             return false;
         }
-        ConfigDiff since = head.root.diff(waiting, before.id().toString());
+        ConfigDiff since = head.filter.diff(head.root.diff(waiting, before.id().toString()));
         Predicate<Value> isAsked = asked.apply(waiting).or(newlyInherited());
         AtomicBoolean holds = new AtomicBoolean();
         head.filter
