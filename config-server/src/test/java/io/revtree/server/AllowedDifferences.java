@@ -35,6 +35,10 @@ final class AllowedDifferences {
     /** The exception: the refusal of a write by a rule or a conflict with hidden nodes, or because it would change some. */
     private static final Pattern HIDDEN_REFUSAL = Pattern.compile("a part of the tree that (you|it) may not read");
 
+    /** The exception: a move or the removal of a node conflicts with a change of the hidden nodes below it. */
+    private static final Pattern CONFLICT_OF_SUBTREE =
+            Pattern.compile("\"(/[^ \"]*)( cannot be moved while commit|\",\"base\":)");
+
     /** The exception: a write below a hidden node that does not exist. */
     private static final Pattern MISSING_NODE = Pattern.compile(": there is no node (/[^;\"]*)");
 
@@ -62,10 +66,12 @@ final class AllowedDifferences {
             text = text.replaceAll(",\"violation_count\":\"\\d+\"", "");
         }
         if (text.contains("\"has_hidden\":true")) {
-            // The exception: the approvals that a partly readable proposal lacks.
+            // The exception: the status of a partly readable proposal, and the approvals that it lacks.
+            text = text.replaceAll(",\"status\":\"(?i:ready|needs_approval|blocked|conflicts)\"", "");
             text = text.replaceAll(",?\\{(\"paths\":\\[],\"count\":0,)?\"approvals_missing\":[^}]*}", "")
                     .replace(",\"waiting\":[]", "");
             text = text.replaceAll(",\"approvals_missing\":\\d+", "");
+            text = text.replaceAll(",\"why_not_land\":\"[^\"]*\"", "");
         }
         if (request.names("arrival")) {
             // The exception: the hidden targets that wait for a commit.
@@ -125,6 +131,10 @@ final class AllowedDifferences {
                         || request.names("plan")
                         || answer.text().contains("why_not_land"))
                 && (HIDDEN_REFUSAL.matcher(answer.text()).find()
+                        || CONFLICT_OF_SUBTREE
+                                .matcher(answer.text())
+                                .results()
+                                .anyMatch(node -> !rules.mayReadAllOf(node.group(1)))
                         || (missing.find() && !rules.mayRead(missing.group(1))));
     }
 }
