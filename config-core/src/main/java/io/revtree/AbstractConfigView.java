@@ -249,6 +249,6 @@ abstract class AbstractConfigView implements ConfigView {
 
     /** Returns the remedy for a read that asks for another class than its message has. */
     String remedyForClass() {
-        return "read it as what it is, and open the root with a generated message to get generated classes";
+        return "read it with its actual class; to get generated classes, open the root with a generated message";
     }
 }

@@ -13,7 +13,8 @@ public record CollectOptions(boolean dryRun, long objectsPerSecondMax, Consumer<
 
     public CollectOptions {
         if (objectsPerSecondMax < 0) {
-            throw new IllegalArgumentException("a collection cannot take " + objectsPerSecondMax + " objects a second");
+            throw new IllegalArgumentException(
+                    "the limit of objects per second cannot be negative: " + objectsPerSecondMax);
         }
     }
 

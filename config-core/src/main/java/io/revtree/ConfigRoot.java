@@ -1107,7 +1107,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder hookTimeout(Duration timeout) {
-            settings.hookTimeout = checked("a hook may take", timeout);
+            settings.hookTimeout = checked("the hook timeout", timeout);
             return this;
         }
 
@@ -1120,7 +1120,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder pollInterval(Duration interval) {
-            settings.pollInterval = checked("between polls is", interval);
+            settings.pollInterval = checked("the poll interval", interval);
             return this;
         }
 
@@ -1194,7 +1194,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         private static Duration checked(String what, Duration timeout) {
             if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException(
-                        what + " a positive time of at most " + LONGEST.toDays() + " days, not " + timeout);
+                        what + " must be a positive time of at most " + LONGEST.toDays() + " days, not " + timeout);
             }
             return timeout;
         }
@@ -1207,7 +1207,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder commitTimeout(Duration timeout) {
-            settings.commitTimeout = checked("a commit may wait", timeout);
+            settings.commitTimeout = checked("the commit timeout", timeout);
             return this;
         }
 

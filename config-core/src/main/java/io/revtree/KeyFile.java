@@ -130,7 +130,7 @@ record KeyFile(Path path) {
             }
             syncFolderOf(target);
         } catch (FileAlreadyExistsException e) {
-            throw failure("is getting a key from another program; try again, or delete " + e.getFile()
+            throw failure("is locked by another program that is adding a key; try again, or delete " + e.getFile()
                     + " if that program has crashed");
         } catch (IOException e) {
             throw failure("cannot take a new key, for which its folder must be writable: " + reason(e));

@@ -135,7 +135,7 @@ public final class Keyring {
                     null,
                     "the key file " + file.path() + " lacks the key " + idOf(publicKey)
                             + ", with which the secrets are sealed; its newest key is " + idOf(publicKey())
-                            + ". Name the file of this tree, as the last `revtree rekey` has left it");
+                            + ". Name this tree's key file, in the version that the last `revtree rekey` wrote");
         }
     }
 

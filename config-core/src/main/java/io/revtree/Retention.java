@@ -30,7 +30,7 @@ public final class Retention {
 
         public Rule {
             if (commits < 1) {
-                throw new IllegalArgumentException("a branch keeps at least its newest commit, not " + commits);
+                throw new IllegalArgumentException("a branch must keep at least 1 commit, not " + commits);
             }
         }
 
@@ -174,7 +174,7 @@ public final class Retention {
      */
     public static Duration checkGrace(Duration time) {
         if (time.isNegative() || time.compareTo(Duration.ofDays(3_660)) > 0) {
-            throw new IllegalArgumentException("a grace is from zero to ten years, not " + time);
+            throw new IllegalArgumentException("the grace period must be from zero to ten years, not " + time);
         }
         return time;
     }

@@ -57,7 +57,7 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
         if (tree() != before && !tree().read(path, 0).equals(own)) {
             throw new RejectedChangeException(
                     path.toString(),
-                    "the function of edit has changed this node too, and its result would overwrite that; make the other edit first");
+                    "the function passed to edit has itself changed this node, and its result would overwrite that change; make the other edit first");
         }
         make(new EditDescription("update", path), tree -> tree.update(path, changed, strictly));
         return changed;

@@ -138,7 +138,7 @@ class ConvertingMigrationTest extends MigratedTrees {
         Migration joining = Migration.to(schema("-legacy")).move("legacy", "note");
 
         assertThatThrownBy(() -> root.migrate(joining))
-                .hasMessageContainingAll("/devs/b legacy", "has a value already");
+                .hasMessageContainingAll("/devs/b legacy", "already has a value");
         root.setField("/devs/b", "note", "");
         root.migrate(joining);
         assertThat(text(root, "/devs/b")).isEqualTo("{id:b,note:y}");
@@ -151,7 +151,8 @@ class ConvertingMigrationTest extends MigratedTrees {
         Migration joining = Migration.to(schema(nested[0], nested[1], "Bgp: oneof peer string host = 2", "-note"))
                 .move("note", "bgp.host");
 
-        assertThatThrownBy(() -> root.migrate(joining)).hasMessageContainingAll("/devs/b note", "whose oneof has");
+        assertThatThrownBy(() -> root.migrate(joining))
+                .hasMessageContainingAll("/devs/b note", "or its oneof already has");
     }
 
     @Test
@@ -215,7 +216,7 @@ class ConvertingMigrationTest extends MigratedTrees {
 
         assertThat(List.of(text(root, "/devs/a"), text(root, "/devs/b"), text(root, "/devs/c")))
                 .containsExactly("{id:a,mode:A}", "{id:b,mode:B}", "{id:c}");
-        assertThatThrownBy(() -> program(first)).hasMessageContaining("t.Mode.A is not 1 any more");
+        assertThatThrownBy(() -> program(first)).hasMessageContaining("t.Mode.A no longer has the number 1");
         assertThatThrownBy(() -> root.put("/devs/c", dev(first, "{id: c, mode: A}")))
                 .isInstanceOf(SchemaMismatchException.class);
     }
@@ -251,14 +252,14 @@ class ConvertingMigrationTest extends MigratedTrees {
         assertRefused(Migration.to(schema("-legacy")).move("Dev.legcy", "note"), "did you mean Dev.legacy?");
         assertRefused(
                 Migration.to(schema("-legacy", "-note", "Dev: string legacy = 2", "Dev: string note = 3")),
-                "gives the numbers of stored fields to others",
+                "gives the numbers of stored fields to other fields",
                 "t.Dev.legacy = 2 (in the tree: note)",
                 "--extend");
         assertRefused(
                 Migration.to(schema("-legacy", "Dev: oneof address string legacy = 3"))
                         .map("note", "n", "m"),
                 "the oneof t.Dev.address joins");
-        assertRefused(Migration.to(FIRST).map("Dev.extra.type_url", "a", "b"), "holds for all messages of a type");
+        assertRefused(Migration.to(FIRST).map("Dev.extra.type_url", "a", "b"), "applies to all messages of a type");
         assertRefused(
                 Migration.to(schema("-legacy", "Dev: enum.t.Mode legacy = 3")).map("legacy", "x", "X"),
                 "MODE_UNSET, MODE_X");

@@ -130,7 +130,7 @@ class ConversionsTest {
         assertThat(refusal("migrate", "--schema", schema("routes = 6", "routes = 16")))
                 .contains("net.Device.routes holds secrets");
         assertThat(refusal("migrate", "--schema", schema("string mode = 3;", ""), "--move", "Device.mode=pw"))
-                .contains("never seals");
+                .contains("neither seals");
 
         done("migrate", "--schema", schema("string pw", "repeated string pw"));
         done("rekey", "--key-file", key);

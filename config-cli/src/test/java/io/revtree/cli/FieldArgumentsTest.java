@@ -92,7 +92,7 @@ class FieldArgumentsTest {
                         "values..x=y", "a name is missing",
                         "values.image.tag=1.10",
                                 "write 1.1 for the number, or 'values.image.tag=\"1.10\"' for the text",
-                        "values.id=9007199254740993", "values.id: 9007199254740993 has more digits")
+                        "values.id=9007199254740993", "values.id: 9007199254740993 has too many digits")
                 .forEach((argument, problem) ->
                         revtree.run("set", "/svcs/a", argument).fails(1, problem));
         String opaque = "{\"@type\": \"type.googleapis.com/google.protobuf.Value\", \"@base64\": \"\"}";

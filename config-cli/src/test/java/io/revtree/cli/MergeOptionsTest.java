@@ -102,7 +102,7 @@ class MergeOptionsTest {
                 proto("wrong.proto", RULES, "message Root {} message Part { option (revtree.deep_merge) = true; }");
 
         assertThat(revtree.run("init", "--root", "lab.Root", "--schema", root).err())
-                .contains("lab.Part: deep_merge holds for a whole tree; move it to the root message, lab.Root");
+                .contains("lab.Part: deep_merge applies to the whole tree; move it to the root message, lab.Root");
         assertThat(revtree.run("schema", "--merge-key", "routes").err()).contains("form pkg.Message.field=key");
         assertThat(revtree.run("schema", "--merge-key", "a.B.c=d", "--merge-key", "a.B.c=e")
                         .err())

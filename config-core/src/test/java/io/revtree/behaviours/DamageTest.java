@@ -240,7 +240,7 @@ class DamageTest {
                         .as("seed %s", seed)
                         .extracting(VerifyFault::problem)
                         .anySatisfy(problem -> assertThat(problem)
-                                .contains(cuts.toString(), "what was pruned cannot be told from what is missing"))
+                                .contains(cuts.toString(), "pruned commits cannot be told from missing ones"))
                         .anySatisfy(problem -> assertThat(problem).contains("it is a parent of"));
             }
         }

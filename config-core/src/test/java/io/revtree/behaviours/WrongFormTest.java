@@ -225,7 +225,7 @@ class WrongFormTest {
                             body -> body.substring(0, body.length() - 2) + (body.endsWith("01") ? "02" : "01")))
                     .singleElement()
                     .satisfies(fault -> {
-                        assertThat(fault.problem()).contains("its skip pointer leads to", "is due");
+                        assertThat(fault.problem()).contains("its skip pointer leads to", "but should lead to");
                         assertThat(fault.commits()).isEqualTo(1);
                     });
         }
@@ -245,7 +245,7 @@ class WrongFormTest {
             assertThat(forged(store, id(root), body -> body.replace(hex(merge.time()), hex(merged.time()))))
                     .singleElement()
                     .satisfies(fault -> {
-                        assertThat(fault.problem()).contains("not more than that of its second parent");
+                        assertThat(fault.problem()).contains("not later than that of its second parent");
                         assertThat(fault.commits()).isEqualTo(1);
                     });
         }
@@ -273,7 +273,7 @@ class WrongFormTest {
             assertThat(forged(store, id(root), body -> body.replace("800861", "81086161")))
                     .singleElement()
                     .satisfies(fault -> {
-                        assertThat(fault.problem()).contains("author or message is longer than may be");
+                        assertThat(fault.problem()).contains("author or message is too long");
                         assertThat(fault.commits()).isEqualTo(1);
                     });
         }
@@ -305,7 +305,7 @@ class WrongFormTest {
             assertThat(forged(store, schema.id(), body -> forged))
                     .singleElement()
                     .satisfies(fault -> {
-                        assertThat(fault.problem()).contains("the schema is not in its only form");
+                        assertThat(fault.problem()).contains("the schema is not in canonical form");
                         assertThat(fault.commits()).isEqualTo(1);
                     });
         }
@@ -352,7 +352,7 @@ class WrongFormTest {
         assertThat(withSchema(type -> type.removeField(field(type, "log_level"))))
                 .singleElement()
                 .satisfies(fault -> {
-                    assertThat(fault.problem()).contains("its schema lacks what that of its first parent has");
+                    assertThat(fault.problem()).contains("its schema lacks a part of the schema of its first parent");
                     assertThat(fault.commits()).isEqualTo(1);
                 });
     }

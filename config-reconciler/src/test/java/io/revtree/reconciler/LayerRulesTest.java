@@ -128,7 +128,7 @@ class LayerRulesTest extends LayeredNets {
                 Arguments.of(schema().refersTo(HOST + ".vlan", ""), "do not refer to the same container"),
                 Arguments.of(
                         schema().unique(HOST + ".serial", false),
-                        "layered.Host.serial: an inherited scalar must tell 0"),
+                        "layered.Host.serial: an inherited scalar must distinguish 0"),
                 Arguments.of(
                         edited("note", (type, i) -> type.getFieldBuilder(i).setName("ports"), Place.getDescriptor()),
                         "types are repeated uint32 and string"),

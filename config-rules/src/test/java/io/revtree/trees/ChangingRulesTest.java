@@ -388,7 +388,7 @@ class ChangingRulesTest {
         upgrade("main", generated().rules(false));
         upgrade("other", generated().refersTo(OWNER, "/owners"));
 
-        assertThatThrownBy(this::merge).hasMessageContaining("one has switched them off");
+        assertThatThrownBy(this::merge).hasMessageContaining("one side has switched them off");
     }
 
     @Test

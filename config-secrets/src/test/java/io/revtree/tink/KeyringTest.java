@@ -117,7 +117,7 @@ class KeyringTest {
             try {
                 return added.add(keyring.withNewKey().publicKey());
             } catch (SecretException e) {
-                assertThat(e).hasMessageContaining("from another program");
+                assertThat(e).hasMessageContaining("locked by another program");
                 return false;
             }
         };

@@ -181,7 +181,7 @@ public final class CombinedSchemas {
     private static void refuseLoss(List<String> rules) {
         if (!rules.isEmpty()) {
             throw new SchemaMismatchException("the tree would lose the " + SchemaProblems.firstOf(rules)
-                    + ", for which the newer schema has no equal place; store a schema that fits both first, with"
+                    + ", for which the newer schema has no equivalent place; store a schema that fits both first, with"
                     + " revtree schema");
         }
     }

@@ -120,7 +120,7 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                 .map(
                         field -> "this drops " + field + " from a branch that never had "
                                 + SchemaProblems.firstOf(added.getOrDefault(messageOf(field), List.of()))
-                                + "; if that replaces it, copy the values from the commit before the migration, before you resume any reconciler")
+                                + "; if a new field replaces the dropped one, copy the values from the commit before the migration, before you resume any reconciler")
                 .toList();
     }
 

@@ -131,11 +131,12 @@ final class RewritePlan {
                 problems.add(name + " is " + kind(was) + " and would become " + kind(now)
                         + ", which a migration cannot do." + RECIPES);
             } else if (link.isThroughJson()) {
-                problems.add(name + " has children, so it cannot become free JSON, or cease to be." + RECIPES);
+                problems.add(name + " has children, so it cannot change to or from free JSON." + RECIPES);
             } else if (!link.keepsNumber()) {
                 problems.add(name + " has children, so it must keep the number " + was.number());
             } else if (!was.key().isSameAs(now.key()) || changesKey(was, now)) {
-                problems.add(name + " would get another key, or its key other values, which a migration cannot do."
+                problems.add(name
+                        + " would get another key, or the values of its key would change, which a migration cannot do."
                         + RECIPES);
             } else {
                 checkNodes(was.type(), now.type(), visited);
@@ -276,7 +277,7 @@ final class RewritePlan {
                         || older.secretFields().contains(link.source().getFullName()))
                 .forEach(link -> problems.add("only one of " + link.source().getFullName() + " and its new field "
                         + link.target().getFullName()
-                        + " is a secret, and a migration never seals a moved value, and unseals none; mark them alike first,"
+                        + " is a secret, and a migration neither seals a moved value nor unseals any value; mark them alike first,"
                         + " with revtree schema --secret"));
         steps.forEach((link, step) -> {
             boolean keepsTexts = link.keepsNumber()
@@ -291,7 +292,7 @@ final class RewritePlan {
                                 + " holds secrets, and its new type does not; give the new field the option (revtree.secret) = true");
             } else if (!keepsTexts && !isSealable && (hasSecrets || after.test(link.target()))) {
                 problems.add(step.getField()
-                        + " holds secrets before or after the migration, which never seals a moved or mapped value, and unseals none;"
+                        + " holds secrets before or after the migration, which neither seals a moved or mapped value nor unseals any value;"
                         + " keep its number and type, or add a new field, set the secrets there, and drop the old one");
             }
         });

@@ -87,7 +87,7 @@ public final class SchemaCompatibility {
         if (!moved.isEmpty()) {
             throw new SchemaMismatchException(
                     "stored values would get another meaning: " + SchemaProblems.firstOf(moved)
-                            + "; keep the numbers and give new names new numbers, or free a name first by a version that renames it"
+                            + "; keep the numbers and give new names new numbers, or first free the name by renaming it in a separate schema version"
                             + remedy.get());
         }
     }

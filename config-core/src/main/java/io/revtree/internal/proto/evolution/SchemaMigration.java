@@ -256,7 +256,7 @@ public record SchemaMigration(
             FieldDescriptor field = path.get(path.size() - 1);
             if (path.size() > 1
                     && pairing.allLinks().noneMatch(link -> link.from().equals(path))) {
-                throw new SchemaMismatchException("a mapping holds for all messages of a type, so it cannot name "
+                throw new SchemaMismatchException("a mapping applies to all messages of a type, so it cannot name "
                         + mapping.field() + "; name " + field.getFullName());
             }
             if (pairing.successorsOf(field).isEmpty()) {
@@ -328,7 +328,7 @@ public record SchemaMigration(
             throw new SchemaMismatchException("the two sides have different migrations, which do not merge: ("
                     + described(older.migrations().beyond(newer.migrations())) + ") and ("
                     + described(newer.migrations().beyond(older.migrations()))
-                    + "). Equal steps differ if the schemas hold their messages at other places. Create a new branch from"
+                    + "). Migrations with the same steps still differ if the two schemas use the affected messages in different places. Create a new branch from"
                     + " one side, and cherry-pick or repeat the other commits there");
         }
     }
@@ -404,7 +404,8 @@ public record SchemaMigration(
                 .toList();
         if (!reused.isEmpty()) {
             throw new SchemaMismatchException(
-                    "the new schema gives the numbers of stored fields to others: " + SchemaProblems.firstOf(reused)
+                    "the new schema gives the numbers of stored fields to other fields: "
+                            + SchemaProblems.firstOf(reused)
                             + "; keep the stored numbers, and give new fields unused ones. For new files, revtree import --extend and infer --extend do that");
         }
     }
@@ -433,7 +434,7 @@ public record SchemaMigration(
             throw new SchemaMismatchException(
                     "a migration leaves secrets as they are sealed, but the new schema changes "
                             + SchemaProblems.firstOf(changed)
-                            + "; change marks and key before or after it, with revtree schema");
+                            + "; change secret marks and the key before or after the migration, with revtree schema");
         }
     }
 }

@@ -175,7 +175,7 @@ final class StepPlan {
                         step, EnumValue.newBuilder().setName(unset.getName()).build())) {
             throw new SchemaMismatchException("an unset " + step.getField() + " reads as " + unset.getName()
                     + ", and would read as " + link.target().getDefaultValue()
-                    + "; keep the value with the number 0 there, under any name");
+                    + "; keep that value at number 0 in the new enum, under any name");
         }
     }
 }

@@ -36,7 +36,7 @@ public record UnnamedMigration(TreeSchema target, MigrationRequest request) impl
                     migration,
                     List.of(),
                     false,
-                    List.of("this migration has run before, and takes the types of a later one back"));
+                    List.of("this migration has run before, and now undoes the type changes of a later migration"));
         }
         MigrationRequest rest = new MigrationRequest(
                 List.of(),

@@ -149,7 +149,7 @@ final class FreeForm {
         try {
             return bytes == null ? null : parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new UnfitJsonException(json, "holds other bytes than those of its type");
+            throw new UnfitJsonException(json, "holds bytes that are not a message of its type");
         }
     }
 }

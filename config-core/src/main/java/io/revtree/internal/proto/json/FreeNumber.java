@@ -30,10 +30,10 @@ final class FreeNumber {
         String text = Scalars.text(json);
         double number = Double.parseDouble(text);
         if (!Double.isFinite(number) || Scalars.isUnderflow(text, number)) {
-            throw refused(json, "is beyond the numbers of free JSON, which are doubles");
+            throw refused(json, "is out of range for free JSON, whose numbers are doubles");
         }
         if (Math.abs(number) >= WHOLE_MAX && !isFormOf(text, number)) {
-            throw refused(json, "has more digits than the numbers of free JSON, which are doubles");
+            throw refused(json, "has too many digits for free JSON, whose numbers are doubles");
         }
         return number;
     }

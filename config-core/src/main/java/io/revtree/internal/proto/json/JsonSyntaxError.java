@@ -141,11 +141,11 @@ final class JsonSyntaxError {
     private @Nullable String closing(char bracket) {
         Integer opening = open.peek();
         if (opening == null) {
-            return "no bracket is open that " + bracket + " could close";
+            return "this " + bracket + " has no opening bracket";
         }
         char expected = text.charAt(opening) == '{' ? '}' : ']';
         if (bracket != expected) {
-            return "the " + text.charAt(opening) + " of " + TextPosition.of(text, opening) + " is closed by "
+            return "the " + text.charAt(opening) + " of " + TextPosition.of(text, opening) + " must be closed by "
                     + expected;
         }
         if (next == Next.COLON || (next == Next.VALUE && bracket == '}')) {
@@ -246,7 +246,7 @@ final class JsonSyntaxError {
             default -> {
                 boolean isNumber = DIGITS.matcher(word).matches()
                         && !NOT_FINITE.matcher(word).matches();
-                yield (isNumber && quotes ? shown + " is not a number of JSON; a text" : "a text")
+                yield (isNumber && quotes ? shown + " is not a JSON number; a text" : "a text")
                         + " is written in quotes: \"" + shown + "\"";
             }
         };

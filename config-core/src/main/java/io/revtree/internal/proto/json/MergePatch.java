@@ -50,7 +50,7 @@ final class MergePatch {
 
     private static void refusePartOfBytes(JsonObject target, JsonObject changes) {
         if (OpaqueForm.isOpaque(target) && !changes.has(OpaqueForm.BYTES) && hasFields(changes)) {
-            throw new UnfitJsonException("the present value has no other form than its bytes, so a patch cannot change"
+            throw new UnfitJsonException("the present value is available only as bytes, so a patch cannot change"
                     + " a part of it; replace all of it by adding \"" + OpaqueForm.BYTES + "\": null");
         }
     }

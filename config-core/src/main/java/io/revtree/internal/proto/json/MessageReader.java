@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageReader {
 
     static final String TOO_DEEP =
-            "nests too deeply for protobuf, which reads 100 messages within one another, or 33 objects of free JSON";
+            "nests too deeply for protobuf, which reads at most 100 nested messages, or 33 nested objects of free JSON";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_@.][\\w.-]*+");
 
@@ -86,7 +86,7 @@ final class MessageReader {
         ByteString opaque = OpaqueForm.bytes(json, type);
         WellKnownType<?> wellKnown = WellKnownType.of(type);
         if (opaque != null) {
-            merge(opaque, "the bytes are not those of " + type.getFullName(), message);
+            merge(opaque, "the bytes are not a message of type " + type.getFullName(), message);
         } else if (wellKnown != null) {
             merge(wellKnown.bytes(json), TOO_DEEP, message);
         } else if (JsonTypes.isAny(type)) {
@@ -183,7 +183,7 @@ final class MessageReader {
                     .getAllFields()
                     .keySet();
         } catch (InvalidProtocolBufferException e) {
-            throw new UnfitJsonException(json, "holds other bytes than those of fields").in(MessageWriter.UNKNOWN);
+            throw new UnfitJsonException(json, "holds bytes that are not protobuf fields").in(MessageWriter.UNKNOWN);
         } catch (UnfitJsonException e) {
             throw e.in(MessageWriter.UNKNOWN);
         }
@@ -361,8 +361,8 @@ final class MessageReader {
         for (Map.Entry<String, JsonElement> member : members.entrySet()) {
             try {
                 if (!member.getKey().equals("value")) {
-                    throw new UnfitJsonException(
-                            content.getDescriptorForType().getFullName() + " has nothing here but its value");
+                    throw new UnfitJsonException(content.getDescriptorForType().getFullName()
+                            + " in an Any has no such member; give its content in \"value\"");
                 }
                 merge(member.getValue(), content);
             } catch (UnfitJsonException e) {

@@ -36,7 +36,7 @@ public final class NumberTexts {
                 && FileForm.hasPlainSpelling(field.getFile())) {
             throw new UnfitJsonException(
                     json,
-                    "would lose a zero in a number; write a plain number, or widen the field, for which infer --extend prints a schema");
+                    "would lose a zero if stored as a number; write a plain number, or widen the field with the schema that infer --extend prints");
         }
     }
 }

@@ -138,8 +138,8 @@ final class KeyPart {
             case STRING -> "a string";
             case INT32 -> "a whole number of 32 bits";
             case INT64 -> "a whole number of 64 bits";
-            case UINT32 -> "a whole number from 0 of 32 bits";
-            case UINT64 -> "a whole number from 0 of 64 bits";
+            case UINT32 -> "an unsigned whole number of 32 bits";
+            case UINT64 -> "an unsigned whole number of 64 bits";
             case BOOL -> "true or false";
             case ENUM -> "the name of a value of " + field.getEnumType().getFullName();
         };

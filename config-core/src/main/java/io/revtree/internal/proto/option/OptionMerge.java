@@ -53,7 +53,7 @@ public final class OptionMerge {
             merged.set().stated().stream()
                     .filter(place -> place.option().impliesRules())
                     .forEach(place ->
-                            conflicts.add("the rules (one has switched them off, the other has declared %s of %s)"
+                            conflicts.add("the rules (one side has switched them off, the other has declared %s of %s)"
                                     .formatted(place.option().label(), place.name())));
         }
         if (!conflicts.isEmpty()) {

@@ -148,7 +148,7 @@ public enum OwnerOption {
             // The content of a key file does not match, so no mistake stores a private key.
             return value.matches("[\\w:-]*")
                     ? unlessRoot(declaration, types)
-                    : "its sealing_key is not a public key; give the word that revtree keygen prints";
+                    : "its sealing_key is not a public key; give the one that revtree keygen prints";
         }
 
         @Override
@@ -373,7 +373,7 @@ public enum OwnerOption {
         String root = types.root().getFullName();
         return declaration.getFullName().equals(root)
                 ? null
-                : protoName() + " holds for a whole tree; move it to the root message, " + root;
+                : protoName() + " applies to the whole tree; move it to the root message, " + root;
     }
 
     private static String typeName(FieldDescriptor field) {

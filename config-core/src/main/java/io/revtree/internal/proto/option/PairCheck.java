@@ -66,9 +66,11 @@ final class PairCheck {
         } else if (!value(OwnerOption.SECRET, heir).equals(value(OwnerOption.SECRET, layer))) {
             return "only one is a secret; mark that field in the heir and all its layers";
         } else if (!refersAlike(heir, layer)) {
-            return "they do not refer to the same container; give both that refers_to";
+            return "they do not refer to the same container; give both the same refers_to";
         }
-        return oneofOf(heir).equals(oneofOf(layer)) ? null : "they are not in oneofs with one name; make these alike";
+        return oneofOf(heir).equals(oneofOf(layer))
+                ? null
+                : "they are not in oneofs of the same name; make their oneofs match";
     }
 
     private boolean refersAlike(FieldDescriptor heir, FieldDescriptor layer) {
@@ -122,8 +124,9 @@ final class PairCheck {
     List<String> problems() {
         List<String> all = new ArrayList<>(mismatches);
         if (!withoutPresence.isEmpty()) {
-            all.add(String.join(", ", withoutPresence)
-                    + ": an inherited scalar must tell 0, false or an empty text from no value; declare it optional");
+            all.add(
+                    String.join(", ", withoutPresence)
+                            + ": an inherited scalar must distinguish 0, false or an empty text from an unset field; declare it optional");
         }
         return all;
     }

@@ -159,7 +159,7 @@ record RewritePass(Rewrite rewrite, Map<ByteString, JsonConversion> conversions,
                 && !values.isEmpty()
                 && !put(fields, to, 0, to.getIsPacked() ? List.of(WireValue.packed(values)) : values)) {
             problem = "moves to " + to.getPath()
-                    + ", which has a value already, or whose oneof has; clear one of the two first";
+                    + ", but that field or its oneof already has a value; clear one of the two first";
         }
         if (problem != null || isJson || !values.equals(old) || !hasSameForm(step)) {
             met.accept(new Rewriter.Value(step.getField(), path, pathOf(to, above), old, problem));

@@ -104,7 +104,7 @@ public final class OutdatedTypes extends SchemaWalk {
         for (EnumValueDescriptor value : given.getValues()) {
             EnumValueDescriptor same = stored.findValueByName(value.getName());
             if (same == null ? log.hasRetired(value) : same.getNumber() != value.getNumber()) {
-                outdated.add(value.getFullName() + " is not " + value.getNumber() + " any more");
+                outdated.add(value.getFullName() + " no longer has the number " + value.getNumber());
             }
         }
     }

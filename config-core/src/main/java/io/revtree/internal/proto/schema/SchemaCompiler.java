@@ -156,10 +156,10 @@ final class SchemaCompiler {
         for (String name : key) {
             FieldDescriptor part = type.findFieldByName(name);
             if (part == null) {
-                problems.add("%s: its key %s is not a field of %s, which has %s"
+                problems.add("%s: its key %s is not a field of %s; possible keys: %s"
                         .formatted(place, name, type.getFullName(), possibleKeys(type)));
             } else if (!canBeKey(part)) {
-                problems.add("%s: its key %s is %s, which cannot be a key; of the fields of %s these can: %s"
+                problems.add("%s: its key %s is %s, which cannot be a key; possible keys of %s: %s"
                         .formatted(place, name, described(part), type.getFullName(), possibleKeys(type)));
             }
         }
@@ -174,7 +174,7 @@ final class SchemaCompiler {
                 .filter(this::canBeKey)
                 .map(FieldDescriptor::getName)
                 .collect(Collectors.joining(", "));
-        return possible.isEmpty() ? "no field that could be one" : possible;
+        return possible.isEmpty() ? "none" : possible;
     }
 
     private String described(FieldDescriptor field) {

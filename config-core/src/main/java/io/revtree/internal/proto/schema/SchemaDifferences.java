@@ -31,7 +31,7 @@ final class SchemaDifferences extends SchemaWalk {
 
     List<String> of(NodeType stored, NodeType program) {
         if (!stored.fullName().equals(program.fullName())) {
-            return List.of("the root of %s is %s, that of %s %s"
+            return List.of("the root of %s is %s, but that of %s is %s"
                     .formatted(storedSide, stored.fullName(), programSide, program.fullName()));
         }
         nodes(stored, program);

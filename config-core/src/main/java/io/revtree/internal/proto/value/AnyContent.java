@@ -59,7 +59,7 @@ final class AnyContent extends Parts {
     NestedValue take(Deque<FieldPath.Step> steps) {
         if (!member(steps.pop(), MEMBER).equals(MEMBER)) {
             throw whole.refusal("has its " + content.getDescriptorForType().getFullName()
-                    + " in the member value; go on with .value");
+                    + " in the member \"value\"; continue the path with .value");
         }
         return all().get(0);
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class NestedValue implements FieldValue {
 
     static final String TOO_DEEP =
-            "the value would nest too deeply for protobuf, which reads 100 messages within one another, or 33 objects of free JSON";
+            "the value would nest too deeply for protobuf, which reads at most 100 nested messages, or 33 nested objects of free JSON";
 
     /** The path of a fault at the node itself, whose field path is empty. */
     public static final String NODE_NAME = "the node";

@@ -220,7 +220,7 @@ final class CommitWalk {
         Problems problems = new Problems(commit);
         if (commit.author().getBytes(StandardCharsets.UTF_8).length > CommitObject.AUTHOR_BYTES_MAX
                 || commit.message().getBytes(StandardCharsets.UTF_8).length > CommitObject.MESSAGE_BYTES_MAX) {
-            problems.add("its author or message is longer than may be");
+            problems.add("its author or message is too long");
         }
         skipPointers.remove(commit.sequence(), commit.id());
         CommitObject.SkipPointer skipPointer = commit.skipPointer();
@@ -247,7 +247,7 @@ final class CommitWalk {
             if (i == 0) {
                 checkFirstParent(commit, parent, problems);
             } else if (commit.time() <= parent.time()) {
-                problems.add("its time is not more than that of its second parent");
+                problems.add("its time is not later than that of its second parent");
             }
             schemas.checkSuccession(commit, parent, i == 0, problems::add);
         }
@@ -273,10 +273,10 @@ final class CommitWalk {
     private void checkFirstParent(CommitObject commit, CommitObject parent, Problems problems) {
         if (commit.sequence() != parent.sequence() + 1) {
             problems.add(
-                    "its sequence is " + commit.sequence() + ", and that of its first parent " + parent.sequence());
+                    "its sequence is " + commit.sequence() + ", but that of its first parent is " + parent.sequence());
         }
         if (commit.time() < parent.time()) {
-            problems.add("its time is less than that of its first parent");
+            problems.add("its time is earlier than that of its first parent");
         }
         CommitObject.SkipPointer skipPointer = commit.skipPointer();
         CommitObject.SkipPointer due = skipPointerDue(parent);
@@ -285,8 +285,7 @@ final class CommitWalk {
                     + (skipPointer == null
                             ? "nothing"
                             : "commit " + skipPointer.id() + " of sequence " + skipPointer.sequence())
-                    + ", where "
-                    + due.id() + " of sequence " + due.sequence() + " is due");
+                    + ", but should lead to " + due.id() + " of sequence " + due.sequence());
         }
     }
 

@@ -106,7 +106,7 @@ final class SchemaCheck {
             problems.accept("its schema contradicts that of " + which + ": " + String.join("; ", differences));
         } else if (!own.schema().migrations().includes(parents.schema().migrations())
                 || !own.schema().extendsOrEquals(FieldRemoval.caughtUp(parents.schema(), own.schema()))) {
-            problems.accept("its schema lacks what that of " + which + " has");
+            problems.accept("its schema lacks a part of the schema of " + which);
         }
     }
 
@@ -133,7 +133,7 @@ final class SchemaCheck {
                 throw new CorruptObjectException("a schema has links");
             }
             if (!TreeSchema.isCanonical(body)) {
-                faultSet = faults.of(faults.add(null, id, "the schema is not in its only form"));
+                faultSet = faults.of(faults.add(null, id, "the schema is not in canonical form"));
             }
             context = rules == null ? null : new SchemaContext(id, schema, objects.reader(), rules);
         } catch (CorruptObjectException | UnreadableTreeException e) {

@@ -265,7 +265,7 @@ public final class Verifier {
                 return cuts(repaired);
             }
             var unused =
-                    faults.add(null, null, e.getMessage() + "; so what was pruned cannot be told from what is missing");
+                    faults.add(null, null, e.getMessage() + "; so pruned commits cannot be told from missing ones");
             return HistoryCuts.NONE;
         }
     }
@@ -301,7 +301,7 @@ public final class Verifier {
                 expiring.commits().forEach(id -> commits.add(name, id, -1));
             }
         } else if (!OTHER_REFS.contains(name) && !name.startsWith(SideRefs.LEASES)) {
-            var unused = faults.add(null, null, "the ref " + name + " is not one that a tree has");
+            var unused = faults.add(null, null, "the ref " + name + " is of an unknown kind");
         }
     }
 

@@ -397,7 +397,7 @@ class JsonCodecTest {
         assertRefused(every, "{\"strings\": \"a\"}", "$.strings", "a list belongs");
         assertRefused(every, "{\"strings\": [\"a\", null]}", "$.strings[1]", "null");
         assertRefused(every, "{\"nested\": 5}", "$.nested", "an object belongs");
-        assertRefused(every, "{\"@unknown\": \"CA==\"}", "$.@unknown", "other bytes than those of fields");
+        assertRefused(every, "{\"@unknown\": \"CA==\"}", "$.@unknown", "bytes that are not protobuf fields");
 
         WellKnown known = WellKnown.getDefaultInstance();
         assertRefused(known, "{\"timestamp\": \"yesterday\"}", "$.timestamp", "2026-01-31T12:00:00Z");
@@ -408,9 +408,12 @@ class JsonCodecTest {
                 known,
                 "{\"struct\": " + "{\"a\":".repeat(40) + "1" + "}".repeat(41),
                 "$.struct ",
-                "33 objects of free JSON");
+                "33 nested objects of free JSON");
         assertRefused(
-                known, "{\"struct\": " + "{\"a\":".repeat(900) + "1" + "}".repeat(901), "$.struct.a.a", "33 objects");
+                known,
+                "{\"struct\": " + "{\"a\":".repeat(900) + "1" + "}".repeat(901),
+                "$.struct.a.a",
+                "33 nested objects");
         assertRefused(known, "{\"any\": {\"@type\": \"x/no.Such\"}}", "$.any", "no type for x/no.Such");
         assertRefused(known, "{\"any\": {\"value\": 5}}", "$.any", "\"@type\"");
         assertRefused(

@@ -51,7 +51,7 @@ class JsonNumbersTest {
                 "{\"a\": [" + number + "]}",
                 Value.getDescriptor(),
                 "$.a[0]",
-                number + " has more digits than",
+                number + " has too many digits",
                 "in quotes: \"" + number + "\"");
     }
 
@@ -92,8 +92,8 @@ class JsonNumbersTest {
 
     @Test
     void aNumberThatWouldBecomeZeroIsRefused() {
-        assertRefused("12e-34567", Value.getDescriptor(), "12e-34567 is beyond", "in quotes");
-        assertRefused("12e34567", Value.getDescriptor(), "12e34567 is beyond", "in quotes");
+        assertRefused("12e-34567", Value.getDescriptor(), "12e-34567 is out of range", "in quotes");
+        assertRefused("12e34567", Value.getDescriptor(), "12e34567 is out of range", "in quotes");
         assertRefused("{\"a_double\": 1e-400}", Everything.getDescriptor(), "$.a_double", "a double can hold");
         assertRefused("{\"a_float\": \"-0.1e-50\"}", Everything.getDescriptor(), "$.a_float", "a float can hold");
     }

@@ -52,7 +52,7 @@ class JsonSyntaxErrorTest {
         assertRefused("{\"a\": OLT}", "line 1, column 7: not JSON: a text is written in quotes: \"OLT\"");
         assertRefused(
                 "{\"a\": 007}",
-                "line 1, column 7: not JSON: 007 is not a number of JSON; a text is written in quotes: \"007\"");
+                "line 1, column 7: not JSON: 007 is not a JSON number; a text is written in quotes: \"007\"");
         assertRefused("{\"a\": NaN}", "line 1, column 7: not JSON: a text is written in quotes: \"NaN\"");
         assertRefused("{\"a\": None}", "line 1, column 7: not JSON: None is written null");
     }
@@ -63,7 +63,7 @@ class JsonSyntaxErrorTest {
                 "{\n\"a\": [1,\n",
                 "line 3, column 1: the JSON ends too early; the [ of line 2, column 6 is not closed");
         assertRefused("{\"a\": \"b}", "line 1, column 7: not JSON: this text has no end; close it by \"");
-        assertRefused("{\"a\": [1}}", "line 1, column 9: not JSON: the [ of line 1, column 7 is closed by ]");
+        assertRefused("{\"a\": [1}}", "line 1, column 9: not JSON: the [ of line 1, column 7 must be closed by ]");
         assertRefused("", "line 1, column 1: the JSON ends too early");
     }
 

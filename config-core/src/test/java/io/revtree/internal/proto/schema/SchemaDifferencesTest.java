@@ -179,7 +179,8 @@ class SchemaDifferencesTest {
         TreeSchema region = TreeSchema.compile(Region.getDescriptor(), Declarations.NONE);
 
         assertThat(TreeSchema.differences(STORED, region))
-                .containsExactly("the root of the tree is third.party.Bootstrap, that of the program sample.Region");
+                .containsExactly(
+                        "the root of the tree is third.party.Bootstrap, but that of the program is sample.Region");
         assertThat(STORED.extendsOrEquals(region)).isFalse();
     }
 
