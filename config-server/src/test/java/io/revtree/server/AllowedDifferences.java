@@ -42,6 +42,10 @@ final class AllowedDifferences {
     /** The exception: a write below a hidden node that does not exist. */
     private static final Pattern MISSING_NODE = Pattern.compile(": there is no node (/[^;\"]*)");
 
+    /** The reasons against landing that only repeat a proposal's status: it lacks approvals, or is ready for somebody else to land. */
+    private static final Pattern REASON_BY_STATUS = Pattern.compile(
+            ",\"why_not_land\":\"(proposal \\d+ needs (at least )?\\d+ more approval|\\w+ may not make this change)[^\"]*\"");
+
     private static final Pattern LISTED_COMMITS = Pattern.compile("(?<=name one of )<commit-[^\"]*");
 
     private static final Pattern SIGNS_OF_HEIRS =
@@ -71,7 +75,7 @@ final class AllowedDifferences {
             text = text.replaceAll(",?\\{(\"paths\":\\[],\"count\":0,)?\"approvals_missing\":[^}]*}", "")
                     .replace(",\"waiting\":[]", "");
             text = text.replaceAll(",\"approvals_missing\":\\d+", "");
-            text = text.replaceAll(",\"why_not_land\":\"[^\"]*\"", "");
+            text = REASON_BY_STATUS.matcher(text).replaceAll("");
         }
         if (request.names("arrival")) {
             // The exception: the hidden targets that wait for a commit.

@@ -8,7 +8,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Commit;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
+import io.revtree.examples.access.Device;
+import io.revtree.examples.access.Port;
 import io.revtree.service.Proposal.Status;
 import io.revtree.service.access.Grant;
 import io.revtree.service.request.Choices;
@@ -68,6 +71,25 @@ class ProposalStatusTest {
         assertThat(requireNonNull(root.proposalRecords().find(1)).getReason())
                 .as("the stored form, by which records of earlier releases are recognized")
                 .isEqualTo("taken back");
+    }
+
+    @Test
+    void aReviewReliesOnWaitingCommitsByReadableChangesAlone() {
+        String added = "/devices/olt-4";
+        Device device = Device.newBuilder()
+                .setId("olt-4")
+                .addPorts(Port.newBuilder().setPortNo(1))
+                .build();
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))
+                .prepare(edit -> edit.add("/devices", device))
+                .submit();
+        long id = network.propose(added, FREE);
+        network.grants.put("dora", List.of(Grant.reading(added + "/ports/**"), Grant.reading(FREE)));
+
+        Review review = network.as("dora").review(id, 100);
+
+        assertThat(review.hasHidden()).isTrue();
+        assertThat(review.change().reliesOn()).isEmpty();
     }
 
     @Test
