@@ -211,8 +211,9 @@ class KeyringTest {
         assertRefused("{}", "not a keyset");
         assertRefused("[".repeat(100_000), "not a keyset");
         assertRefused(good.substring(0, good.length() - 20), "not a keyset");
-        assertRefused(good.replace("ENABLED", "DISABLED"), "not a keyset");
-        assertRefused(good.replace("RAW", "TINK"), "another type");
+        // With their quotes, since the random key's Base64 can have the same letters.
+        assertRefused(good.replace("\"ENABLED\"", "\"DISABLED\""), "not a keyset");
+        assertRefused(good.replace("\"RAW\"", "\"TINK\""), "another type");
     }
 
     @Test
