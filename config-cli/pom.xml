@@ -188,6 +188,12 @@
       <artifactId>config-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Reads YAML 1.1, to compare what other programs make of a folder. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

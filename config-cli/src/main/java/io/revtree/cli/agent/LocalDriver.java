@@ -1,5 +1,6 @@
 package io.revtree.cli.agent;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.reconciler.internal.engine.ProgramExit;
@@ -85,7 +86,8 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
     ProgramExit reload(JsonObject failed) throws InterruptedException {
         JsonObject back = new JsonObject();
         failed.asMap().forEach(back::add);
-        if (failed.get("applied") instanceof JsonObject applied) {
+        JsonElement applied = failed.get("applied");
+        if (applied != null && !applied.isJsonNull()) {
             back.add("wanted", applied);
         }
         back.add("tried", failed.get("wanted"));

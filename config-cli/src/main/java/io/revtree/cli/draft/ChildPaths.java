@@ -4,9 +4,11 @@ import io.revtree.ConfigPath;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.service.folder.TopNames;
 import io.revtree.service.shape.InferredNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The lookup of the child fields that take the input, in a schema that may lack the last of them. */
@@ -34,12 +36,7 @@ public record ChildPaths(Schema schema) {
 
     /** Returns the child field of the root that has a name in any spelling, or else the name for a new one. */
     public String rootField(String name) {
-        String snake = InferredNames.snake(name);
-        return root().children().stream()
-                .map(PathDeclaration::name)
-                .filter(each -> InferredNames.folded(each).equals(InferredNames.folded(snake)))
-                .findFirst()
-                .orElse(snake);
+        return Objects.requireNonNullElseGet(TopNames.field(schema, name), () -> InferredNames.snake(name));
     }
 
     /** Returns the declaration of a name; null if it is new. */

@@ -24,6 +24,9 @@ public record InferredType(
     /** With plain spelling, it writes 60.0 where a double writes 60. */
     public static final String DOUBLE_VALUE = ".google.protobuf.DoubleValue";
 
+    /** Stands for the message that has the field, whose name is chosen later. */
+    public static final String OWNER = "the message itself";
+
     /** The number of values of a field. */
     public enum Cardinality {
         /** A key, which needs no presence. */

@@ -179,7 +179,9 @@ public final class SchemaDraft {
         }
         setOptions(field, inferred.options());
         InferredType type = inferred.type();
-        String item = type.message() == null ? type.item() : prefix(file.getPackage()) + names.of(type.message());
+        String item = type.item().equals(InferredType.OWNER)
+                ? owner
+                : type.message() == null ? type.item() : prefix(file.getPackage()) + names.of(type.message());
         if (type.isMap()) {
             DescriptorProto.Builder entry =
                     message.addNestedTypeBuilder().setName(InferredNames.pascal(field.getName()) + "Entry");

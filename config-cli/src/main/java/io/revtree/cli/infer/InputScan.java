@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.ConfigPath;
 import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.layers.LayerReferences;
@@ -12,7 +12,6 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.folder.Manifest;
@@ -25,7 +24,7 @@ import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.CsvTable.Row;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.text.InputException;
-import io.revtree.service.value.MapFile;
+import io.revtree.service.value.FileText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 /** The pass through directories and files that finds the children of the root, and their shapes. It holds one file at a time. */
 final class InputScan {
     private static final String KEY = "name";
-    private static final String CONTENT = "file_content";
 
     private final ChildPaths stored;
     private final GuessOptions guesses;
@@ -73,7 +71,7 @@ final class InputScan {
     /**
      * Adds the content of directories and files to the {@link #children}, and reports the errors of all documents together.
      *
-     * @param target the {@linkplain InferredChild#name name} of the only argument, whose subdirectories are then skipped; null to name each after itself
+     * @param target the path in the tree for the only argument, whose subdirectories are then skipped; null to name each after itself
      */
     void read(List<Path> arguments, @Nullable String target, Function<String, TableFile> tables) {
         for (Path argument : arguments) {
@@ -109,7 +107,12 @@ final class InputScan {
         } else if (Files.isDirectory(path)) {
             directory(path, target, tables);
         } else if (DocumentFiles.isDocument(path)) {
-            reader.read(path, text -> children.add(document(path, text, nameFor(path, target))));
+            reader.read(
+                    path,
+                    text -> children.add(
+                            target == null
+                                    ? document(path, text, nameFor(path, null), false)
+                                    : document(path, text, target)));
         } else if (CsvTable.isTable(path.toString()) && Files.isRegularFile(path)) {
             children.add(table(tables.apply(path.toString()), nameFor(path, target)));
         } else {
@@ -154,18 +157,20 @@ final class InputScan {
                     "/" + name + " is not a container with keys; give " + directory + " another path with --at-path");
         }
         String key = declared == null ? KEY : declared.keyFields().get(0);
-        DataShape shape = new DataShape();
+        FileShapes shapes = new FileShapes(declared == null ? null : declared.type());
         AtomicBoolean hasOtherName = new AtomicBoolean();
         reader.readChildren(files, file -> {
-            add(file.members(), file.text(), declared, shape);
-            references.add(name, file.key(1), file.members());
-            JsonElement own = file.members().get(key);
-            if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
-                hasOtherName.set(true);
+            for (JsonObject members : shapes.addFile(file.text())) {
+                references.add(name, file.key(1), members);
+                JsonElement own = members.get(key);
+                if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
+                    hasOtherName.set(true);
+                }
             }
         });
+        DataShape shape = shapes.nodes(guesses, DataPlace.ofNodes(name, true));
         if (declared == null) {
-            return withKey(directory, name, nodes(shape, DataPlace.ofNodes(name, true)), hasOtherName.get());
+            return withKey(directory, name, shape, hasOtherName.get());
         }
         if (!hasOtherName.get()) {
             shape.member(key).traits().add(ValueTrait.FILE_NAME);
@@ -180,7 +185,7 @@ final class InputScan {
         Set<String> folded =
                 members.keySet().stream().map(InferredNames::folded).collect(Collectors.toSet());
         boolean isNameKey = named == null
-                ? !folded.contains(KEY) && !members.containsKey(CONTENT)
+                ? !folded.contains(KEY) && !shape.hasWithin(ValueTrait.FILE_CONTENT)
                 : named.isOnly(ValueTrait.TEXT) && named.count() == shape.count() && !hasOtherName;
         String key = isNameKey ? KEY : InferredNames.fileName(folded);
         // The key is the first field.
@@ -191,34 +196,61 @@ final class InputScan {
         return new InferredChild(directory, name, shape, true, List.of(key));
     }
 
-    /** Adds a document to a shape as an import would read it. */
-    private void add(JsonObject members, JsonSource text, @Nullable PathDeclaration declared, DataShape shape) {
-        FieldDescriptor content = declared == null ? null : FileForm.content(declared.type());
-        boolean wasMap = shape.entries() != null;
-        (content != null && MapFile.isMap(members, content) ? shape.member(content.getName()) : shape)
-                .add(members, text);
-        if (declared != null && !wasMap && shape.entries() != null) {
-            throw new InputException(
-                    "its top-level names cannot be fields of "
-                            + declared.type().getFullName() + ": there are more than " + DataShape.NAMES_MAX
-                            + ", or one is empty or begins with [; import such files into a new container, where each can be a map");
+    /** Reads a file by itself for a path of the tree. */
+    InferredChild document(Path file, JsonSource text, String path) {
+        String name = stored.nameOf(path);
+        return document(file, text, name, ConfigPath.parse(path).segments().size() > name.split("/", -1).length);
+    }
+
+    /**
+     * Reads a file by itself: one node, or a list of nodes, which keep their order only without a key.
+     *
+     * @param isChild whether the file is for one child of the container with that name
+     */
+    private InferredChild document(Path file, JsonSource text, String name, boolean isChild) {
+        PathDeclaration declared = stored.find(name);
+        FileShapes shapes = new FileShapes(declared == null ? null : declared.type());
+        List<? extends JsonSource> documents = FileText.documents(text);
+        boolean isContainer = declared == null ? isListOfNodes(documents) : declared.isContainer();
+        List<JsonObject> nodes;
+        if ((isContainer && !isChild) || name.isEmpty()) {
+            JsonSource only = documents.size() == 1 ? documents.get(0) : text;
+            nodes = nodesIn(only.parse());
+            nodes.forEach(node -> shapes.add(node, only));
+        } else {
+            nodes = shapes.addFile(text);
         }
-    }
-
-    /** Returns the shape of the nodes for new files, which may be maps. */
-    private DataShape nodes(DataShape files, DataPlace place) {
-        return guesses.isMap(files, place) ? files.asContent(CONTENT) : files;
-    }
-
-    /** Reads a file by itself: one node, or a list of nodes, which keep their order only without a key. */
-    InferredChild document(Path file, JsonSource text, String name) {
-        JsonElement value = text.parse();
-        InferredChild child = document(file, text, value, name);
+        if (declared == null && isContainer && shapes.areMaps()) {
+            throw new InputException(
+                    "the names in its elements cannot be fields; put the list below a name such as items");
+        }
+        InferredChild child = new InferredChild(
+                file,
+                name,
+                isContainer && !isChild
+                        ? shapes.mappings()
+                        : shapes.nodes(guesses, DataPlace.ofNodes(name, isContainer)),
+                isContainer,
+                declared == null ? List.of() : declared.keyFields());
         if (references.isNeeded()) {
-            (value instanceof JsonArray list ? list : List.of(value))
-                    .forEach(node -> addReferences(child, node.getAsJsonObject()));
+            nodes.forEach(node -> addReferences(child, node));
         }
         return child;
+    }
+
+    private static boolean isListOfNodes(List<? extends JsonSource> documents) {
+        return documents.size() == 1
+                && documents.get(0).parse() instanceof JsonArray list
+                && list.asList().stream().allMatch(JsonElement::isJsonObject);
+    }
+
+    private static List<JsonObject> nodesIn(JsonElement value) {
+        List<JsonElement> nodes = value instanceof JsonArray list ? list.asList() : List.of(value);
+        if (!nodes.stream().allMatch(JsonElement::isJsonObject)) {
+            throw new InputException(
+                    "it is neither a node nor a list of nodes; put the content below a name such as items");
+        }
+        return nodes.stream().map(JsonElement::getAsJsonObject).toList();
     }
 
     private void addReferences(InferredChild child, JsonObject node) {
@@ -238,31 +270,6 @@ final class InputScan {
             cells.addProperty(Cells.unguarded(table.header().cell(i)), Cells.unguarded(row.cell(i)));
         }
         return cells;
-    }
-
-    private InferredChild document(Path file, JsonSource text, JsonElement value, String name) {
-        PathDeclaration declared = stored.find(name);
-        DataShape shape = new DataShape();
-        for (JsonElement node : value instanceof JsonArray list ? list : List.of(value)) {
-            if (!(node instanceof JsonObject members)) {
-                throw new InputException(
-                        "it is neither a node nor a list of nodes; put the content below a name such as items");
-            }
-            add(members, text, declared, shape);
-        }
-        if (declared != null) {
-            return new InferredChild(file, name, shape, declared.isContainer(), declared.keyFields());
-        }
-        if (value.isJsonArray() && shape.entries() != null) {
-            throw new InputException(
-                    "the names in its elements cannot be fields; put the list below a name such as items");
-        }
-        return new InferredChild(
-                file,
-                name,
-                value.isJsonArray() ? shape : nodes(shape, DataPlace.ofNodes(name, false)),
-                value.isJsonArray(),
-                List.of());
     }
 
     InferredChild table(TableFile file, String name) {
@@ -310,10 +317,10 @@ final class InputScan {
         }
     }
 
-    /** Returns the target, or else a field of the root. If another source has the name of the path, that of its directory goes in front. */
+    /** Returns the name of the target, or else a field of the root. If another source has the name of the path, that of its directory goes in front. */
     private String nameFor(Path source, @Nullable String target) {
         if (target != null) {
-            return target;
+            return stored.nameOf(target);
         }
         Path path = source.toAbsolutePath().normalize();
         String last = Objects.toString(path.getFileName(), "");

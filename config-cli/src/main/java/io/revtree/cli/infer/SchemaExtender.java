@@ -72,7 +72,7 @@ public final class SchemaExtender {
     /** Returns the schema for the files of directories, each in the container of the root that has its name. */
     public ExtendedSchema directories(List<Path> directories) {
         for (Path each : directories) {
-            String container = paths.rootField(String.valueOf(each.getFileName()));
+            String container = "/" + paths.rootField(String.valueOf(each.getFileName()));
             scan.read(List.of(each), container, name -> tables.read(name, terminal.in()));
         }
         return extended(
@@ -82,7 +82,7 @@ public final class SchemaExtender {
     /** Returns the schema for a document at a path, whose last field may be new. */
     public ExtendedSchema document(String name, JsonSource text, String path) {
         try {
-            return extended(List.of(scan.document(Path.of(name), text, paths.nameOf(path))), List.of(name), path);
+            return extended(List.of(scan.document(Path.of(name), text, path)), List.of(name), path);
         } catch (InvalidJsonException e) {
             throw new CommandFault(name + ": " + e.unquoted().getMessage()); // the text can have unmarked secrets
         } catch (InputException e) {
@@ -97,7 +97,7 @@ public final class SchemaExtender {
 
     /** Returns the schema for directories and files, each under its own name unless a path is given. */
     ExtendedSchema sources(List<Path> sources, @Nullable String path) {
-        scan.read(sources, path == null ? null : paths.nameOf(path), name -> tables.read(name, terminal.in()));
+        scan.read(sources, path, name -> tables.read(name, terminal.in()));
         return extended(scan.children(), sources.stream().map(Path::toString).toList(), path);
     }
 

@@ -117,7 +117,9 @@ final class SchemaInference {
             }
             InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
                     ? InferredType.of("string").as(Cardinality.ALWAYS)
-                    : field(member, place);
+                    : member.has(ValueTrait.NEXT_DOCUMENTS)
+                            ? InferredType.of(InferredType.OWNER).as(Cardinality.LIST)
+                            : field(member, place);
             // Beside a renamed fooBar, foo_bar must give up its default JSON name.
             fields.add(new InferredField(
                     type,
@@ -157,6 +159,12 @@ final class SchemaInference {
         }
         if (shape.has(ValueTrait.FILE_CONTENT)) {
             options.setExtension(Options.fileContent, true);
+        }
+        if (shape.has(ValueTrait.FILE_ITEMS)) {
+            options.setExtension(RulesProto.fileItems, true);
+        }
+        if (shape.has(ValueTrait.NEXT_DOCUMENTS)) {
+            options.setExtension(RulesProto.nextDocuments, true);
         }
         return options.build();
     }

@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -26,7 +27,6 @@ import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.Text;
-import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.nio.file.Files;
@@ -138,12 +138,12 @@ final class DirectoryInput implements ImportInput {
     }
 
     /** Reads a file as a child of a container, and keeps its source for {@link #locate}. */
-    private Child read(ChildFile written, TypedPath container, PathDeclaration declared, ImportTarget tree) {
-        boolean isEmpty = written.members().isEmpty(); // before the key fields are added
-        ChildFile file = written.asNode(container.type());
-        String key = complete(file, declared);
-        JsonSource text = new ParsedValue(file.text(), file.members(), "$");
-        Message node = tree.codec().readWhole(text, container.type());
+    private Child read(ChildFile file, TypedPath container, PathDeclaration declared, ImportTarget tree) {
+        JsonSource text = file.asNode(container.type());
+        JsonObject members = text.parse().getAsJsonObject();
+        boolean isEmpty = members.isEmpty(); // before the key fields are added
+        String key = complete(file, members, declared);
+        Message node = findings.watching(tree.codec(), file.file().toString()).readWhole(text, container.type());
         if (!declared.keyOf(node, 0, container.path().toString()).equals(key)) {
             throw new InvalidJsonException(
                     text.positionOf("$." + declared.keyFields().get(0)),
@@ -152,9 +152,8 @@ final class DirectoryInput implements ImportInput {
         }
         ConfigPath child = container.path().with(key);
         new ChildKeys(tree.json(), declared, child, text).checkNode(node);
-        SourceMap map = new SourceMap.Source(
-                        file.file().toString(), file.text(), tree.state().schema())
-                .ofNode(child, node);
+        SourceMap map =
+                new SourceMap.Source(file.file().toString(), text, tree.state().schema()).ofNode(child, node);
         if (maps.putIfAbsent(child, map) != null) {
             throw new InputException("another file is " + child + " too; rename or remove one of them");
         }
@@ -232,7 +231,7 @@ final class DirectoryInput implements ImportInput {
     }
 
     /** Adds the key fields that only the name of a file has, and returns the key as a path has it. */
-    private static String complete(ChildFile file, PathDeclaration declared) {
+    private static String complete(ChildFile file, JsonObject members, PathDeclaration declared) {
         List<String> fields = declared.keyFields();
         List<String> parts = file.key(fields.size());
         String key =
@@ -242,8 +241,8 @@ final class DirectoryInput implements ImportInput {
         }
         for (int i = 0; i < fields.size(); i++) {
             FieldDescriptor field = declared.type().findFieldByName(fields.get(i));
-            if (!file.members().has(field.getName()) && !file.members().has(field.getJsonName())) {
-                file.members().addProperty(field.getName(), parts.get(i));
+            if (!members.has(field.getName()) && !members.has(field.getJsonName())) {
+                members.addProperty(field.getName(), parts.get(i));
             }
         }
         return key;

@@ -114,6 +114,9 @@ public final class ImportCommand extends CommitCommand {
         }
         String place = place();
         extension.check();
+        if (extension.isGiven()) {
+            findings.ignoreAlterations(); // the inference lists them
+        }
         ImportInput given = read();
         input = given;
         try (TreeConnection tree = open()) {
@@ -212,9 +215,7 @@ public final class ImportCommand extends CommitCommand {
                 given,
                 place,
                 new ImportTarget(
-                        target.state(),
-                        extension.isGiven() ? target.codec() : findings.watching(target.codec()),
-                        edits -> {
+                        target.state(), findings.watching(target.codec(), file.equals("-") ? "stdin" : file), edits -> {
                             try {
                                 return target.write(edits);
                             } catch (ConfigException e) {

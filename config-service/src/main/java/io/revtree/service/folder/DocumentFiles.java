@@ -12,7 +12,7 @@ import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
-import io.revtree.service.value.MapFile;
+import io.revtree.service.value.FileText;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.yaml.YamlText;
 import java.io.IOException;
@@ -45,17 +45,20 @@ public final class DocumentFiles {
      *
      * @param file the file
      * @param segment its name as a segment of a path, in which commas separate the parts of a key
-     * @param text its text
-     * @param members the parsed text; without members for an empty file
+     * @param text its text, in which an empty file is an object without members
      */
-    public record ChildFile(Path file, String segment, JsonSource text, JsonObject members) {
+    public record ChildFile(Path file, String segment, JsonSource text) {
 
-        /** Returns this file with the fields of a type at its top, also if it is a {@link MapFile}. */
-        public ChildFile asNode(Descriptor type) {
-            JsonSource node = MapFile.asNode(new ParsedValue(text, members, "$"), type);
-            return node instanceof MapFile
-                    ? new ChildFile(file, segment, node, node.parse().getAsJsonObject())
-                    : this;
+        /** Returns the text with the fields of a type at its top. Each call of its {@code parse} gives the same object. */
+        public JsonSource asNode(Descriptor type) {
+            JsonSource node = FileText.asNode(text, type);
+            if (!(node.parse() instanceof JsonObject members)) {
+                throw new InvalidJsonException(
+                        node.positionOf("$"),
+                        "a file in a directory is one node, so its top level must be a mapping; put the content below a name such as"
+                                + " items, or give a list of nodes as a file by itself");
+            }
+            return new ParsedValue(node, members, "$");
         }
         /** Returns the name as a key of at most so many parts, without escapes. */
         public List<String> key(int parts) {
@@ -98,14 +101,8 @@ public final class DocumentFiles {
                     throw new InputException(
                             "it has the same key as " + other.getFileName() + "; rename or remove one of them");
                 }
-                JsonSource filled = text instanceof YamlText yaml && yaml.isEmpty() ? JsonSource.ofJson("{}") : text;
-                if (!(filled.parse() instanceof JsonObject members)) {
-                    throw new InvalidJsonException(
-                            text.positionOf("$"),
-                            "a file in a directory is one node, so its top level must be a mapping; put the content below a name such as"
-                                    + " items, or give a list of nodes as a file by itself");
-                }
-                reader.accept(new ChildFile(file, segment, filled, members));
+                boolean isEmpty = text instanceof YamlText yaml && yaml.isEmpty();
+                reader.accept(new ChildFile(file, segment, isEmpty ? JsonSource.ofJson("{}") : text));
             });
         }
     }
@@ -127,7 +124,7 @@ public final class DocumentFiles {
             if (hasMarkup(text)) {
                 withMarkup.add(name);
             }
-            reader.accept((text.isBlank() ? Format.YAML : Format.ofFile(name)).source(text));
+            reader.accept(source(name, text));
         } catch (InvalidJsonException e) {
             faults.add(name, e.unquoted());
         } catch (InputException | ConfigException e) {
@@ -136,6 +133,11 @@ public final class DocumentFiles {
             faults.add(name, "it cannot be read: " + Text.reason(e));
         }
         progress.run();
+    }
+
+    /** Returns the text of a file in the syntax of its ending. A blank file is YAML, in which it has no document. */
+    static JsonSource source(String name, String text) {
+        return (text.isBlank() ? Format.YAML : Format.ofFile(name)).source(text);
     }
 
     /** Returns whether a text has a comment or a tag which its program may need, and which is not a part of its data. */

@@ -66,7 +66,8 @@ public final class FileSchemas {
      */
     public String write(Path folder, InputListener listener) {
         List<Kind> kinds = new ArrayList<>();
-        collect(new Kind(layout(folder, listener).root, "", List.of()), kinds);
+        Layout layout = layout(folder, listener);
+        collect(new Kind(layout.root, "", List.of()), layout.top, kinds);
         String prefix = Path.of("")
                 .toAbsolutePath()
                 .relativize(folder.toAbsolutePath().normalize())
@@ -111,16 +112,18 @@ public final class FileSchemas {
         }
     }
 
-    private static void collect(Kind at, List<Kind> kinds) {
+    private static void collect(Kind at, TopNames top, List<Kind> kinds) {
         if (at.level.isFile) {
             kinds.add(at);
         }
         if (at.level.others != null) {
-            collect(new Kind(at.level.others, at.glob + "/*", at.fields), kinds);
+            collect(new Kind(at.level.others, at.glob + "/*", at.fields), top, kinds);
         }
         at.level.named.forEach((segment, level) -> {
             List<String> fields = at.level.isContainer ? at.fields : joined(at.fields, List.of(segment));
-            collect(new Kind(level, at.glob + "/" + FileNames.of(segment).get(0), fields), kinds);
+            String name = FileNames.of(at.glob.isEmpty() ? top.name(segment) : segment)
+                    .get(0);
+            collect(new Kind(level, at.glob + "/" + name, fields), top, kinds);
         });
     }
 

@@ -16,17 +16,14 @@ import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.util.align.CommonSubsequence;
-import io.revtree.service.value.MapFile;
 import io.revtree.service.value.ParsedValue;
-import io.revtree.service.yaml.YamlTarget;
-import java.util.Collections;
+import io.revtree.service.yaml.YamlHints;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -51,35 +48,98 @@ final class FileTarget {
             value -> "");
 
     private final JsonCodec codec;
-    private final IdentityHashMap<JsonElement, int[]> partners = new IdentityHashMap<>();
-    private final Set<JsonElement> defaults = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final YamlHints hints;
 
-    private FileTarget(JsonCodec codec) {
-        this.codec = codec;
+    /**
+     * @param codec the writer of new files
+     * @param hints gets the hints for the editor
+     */
+    FileTarget(JsonCodec codec, YamlHints hints) {
+        this.codec = codec.asFile(false);
+        this.hints = hints;
     }
 
     /**
-     * Returns the value that a file is to have.
+     * Returns the value that a document of a file is to have.
      *
+     * @param isFirst whether the document is the node itself, whose key the name of the file has
      * @param stays tells the members that stay though they are not fields
      */
-    static YamlTarget of(JsonCodec codec, Level level, JsonObject file, Message node, Predicate<String> stays) {
-        FileTarget target = new FileTarget(codec);
-        if (!(JsonSource.ofJson(codec.whole(node)).parse() instanceof JsonObject wanted)) {
-            return new YamlTarget(file, target.partners, target.defaults);
+    JsonElement of(Level level, boolean isFirst, JsonSource source, Message document, Predicate<String> stays) {
+        Descriptor type = level.declared.type();
+        JsonElement old = source.parse();
+        noteNames(source, old);
+        if (!(json(document) instanceof JsonObject wanted)) {
+            return old;
+        }
+        FieldDescriptor items = FileForm.items(type);
+        if (items != null && old.isJsonArray() && FileForm.hasAtMost(document, items)) {
+            return value(old, Objects.requireNonNullElse(member(wanted, items), new JsonArray()), items, false, null);
+        }
+        if (!(old instanceof JsonObject file)
+                || (FileForm.isList(document)
+                        && !file.has(Objects.requireNonNull(items).getName()))) {
+            return ValueBuilder.of(hints, sink -> codec.asFile(true).write(document, true, sink));
+        }
+        FieldDescriptor content = FileForm.content(type);
+        if (content != null && FileForm.hasAtMost(document, content) && !file.has(content.getName())) {
+            JsonElement entries = Objects.requireNonNullElse(member(wanted, content), new JsonObject());
+            return keeping(
+                    value(file, entries, content, false, null).getAsJsonObject(),
+                    file,
+                    NodeParser.EDITOR_SCHEMA::equals);
         }
         level.keyFields().stream()
-                .filter(key -> member(file, key) == null)
-                .forEach(key -> wanted.remove(key.getName()));
-        FieldDescriptor content = FileForm.content(level.declared.type());
-        JsonObject value = content != null
-                        && MapFile.holds(node, level.declared.keyFields(), codec)
-                        && !file.has(content.getName())
-                ? target.value(file, Objects.requireNonNull(member(wanted, content)), content, false, null)
-                        .getAsJsonObject()
-                : target.message(file, wanted, level.declared.type(), level.declared);
-        file.keySet().stream().filter(stays).forEach(name -> value.add(name, file.get(name)));
-        return new YamlTarget(value, target.partners, target.defaults);
+                .filter(key -> isFirst && member(file, key) == null)
+                .forEach(key -> List.of(key.getName(), key.getJsonName()).forEach(wanted::remove));
+        return keeping(
+                message(file, wanted, type, level.declared),
+                file,
+                name -> codec.field(type, name) == null && stays.test(name));
+    }
+
+    private static JsonObject keeping(JsonObject value, JsonObject file, Predicate<String> stays) {
+        List.copyOf(file.keySet()).stream().filter(stays).forEach(name -> value.add(name, file.get(name)));
+        return value;
+    }
+
+    /** Notes the integers that are names without quotes, for the aliases that must be written out. */
+    private void noteNames(JsonSource source, JsonElement old) {
+        if (old instanceof JsonObject object) {
+            object.asMap().forEach((name, member) -> {
+                if (INTEGER.matcher(name).matches()
+                        && source.key(object, name).getAsJsonPrimitive().isNumber()) {
+                    hints.unquote(object, name);
+                }
+                noteNames(source, member);
+            });
+        } else if (old instanceof JsonArray list) {
+            list.forEach(element -> noteNames(source, element));
+        }
+    }
+
+    /** Returns the new positions of a file's old documents; less than 0 for a removed one. */
+    static int[] places(JsonCodec codec, List<Message> old, List<Message> wanted) {
+        Function<Message, JsonElement> json =
+                document -> ValueBuilder.of(new YamlHints(), sink -> codec.write(document, true, sink));
+        return aligned(
+                old.stream().map(json).toList(), wanted.stream().map(json).toList(), 0);
+    }
+
+    private JsonElement json(Message message) {
+        return ValueBuilder.of(hints, sink -> codec.write(message, true, sink));
+    }
+
+    private JsonElement json(FieldDescriptor field, Object value) {
+        return ValueBuilder.of(hints, sink -> codec.write(field, value, sink));
+    }
+
+    /** Adds a member to the edited form of a wanted object. */
+    private void add(JsonObject result, String name, JsonElement value, JsonObject wanted) {
+        result.add(name, value);
+        if (hints.isUnquoted(wanted, name)) {
+            hints.unquote(result, name);
+        }
     }
 
     private JsonObject message(JsonObject old, JsonObject wanted, Descriptor type, @Nullable PathDeclaration node) {
@@ -94,7 +154,11 @@ final class FileTarget {
             String protoName = field == null ? name : field.getName();
             String spelled = Objects.requireNonNullElse(spellings.remove(protoName), name);
             PathDeclaration child = node == null ? null : node.child(protoName);
-            result.add(spelled, value(old.get(spelled), value, field == null ? FREE : field, field == null, child));
+            add(
+                    result,
+                    spelled,
+                    value(old.get(spelled), value, field == null ? FREE : field, field == null, child),
+                    wanted);
         });
         spellings.forEach((name, spelled) -> {
             FieldDescriptor field = type.findFieldByName(name);
@@ -109,16 +173,18 @@ final class FileTarget {
     /** Returns the value of a member whose field the node lacks; null if the member must go. */
     private @Nullable JsonElement unset(JsonElement old, FieldDescriptor field) {
         JsonElement meant = meaning(old, field, false);
-        JsonElement empty = field.hasPresence()
-                ? null
-                : codec.element(field, field.isRepeated() ? List.of() : field.getDefaultValue());
+        JsonElement empty =
+                field.hasPresence() ? null : json(field, field.isRepeated() ? List.of() : field.getDefaultValue());
         boolean holdsNull = !field.isRepeated() && JsonNull.INSTANCE.equals(meaning(JsonNull.INSTANCE, field, true));
         if (meant != null && (meant.equals(empty) || (meant.isJsonNull() && !holdsNull))) {
             return old;
         }
+        if (FileForm.hasPlainSpelling(field.getFile()) && field.isRepeated()) {
+            return null; // as in the native form, even if a comment goes with it
+        }
         if (empty != null && !empty.isJsonNull()) {
             empty = value(old, empty, field, false, null);
-            defaults.add(empty);
+            hints.defaults.add(empty);
         }
         return empty;
     }
@@ -149,11 +215,14 @@ final class FileTarget {
             }
             FieldDescriptor values = field.isMapField() ? type.findFieldByName("value") : FREE;
             JsonObject map = new JsonObject();
-            after.asMap().forEach((key, value) -> map.add(key, value(before.get(key), value, values, true, null)));
+            after.asMap()
+                    .forEach((key, value) -> add(map, key, value(before.get(key), value, values, true, null), after));
             return map;
         }
-        // Digits that had no quotes get none, though JSON has them for 64 bits and for texts.
-        boolean staysBare = (type == null || JsonCodec.isWrapper(type))
+        // Digits that had no quotes get none, though JSON has them for 64 bits and for texts. With plain spelling, the
+        // schema decides.
+        boolean staysBare = !FileForm.hasPlainSpelling(field.getFile())
+                && (type == null || JsonCodec.isWrapper(type))
                 && isInteger(old)
                 && isInteger(wanted)
                 && !old.getAsJsonPrimitive().isString();
@@ -195,7 +264,7 @@ final class FileTarget {
                 result.set(places[i], value(old.get(i), result.get(places[i]), field, true, node));
             }
         }
-        partners.put(result, places);
+        hints.partners.put(result, places);
         return result;
     }
 
@@ -224,7 +293,7 @@ final class FileTarget {
         for (String name : node.keyFields()) {
             FieldDescriptor field = node.type().findFieldByName(name);
             JsonElement part = child instanceof JsonObject object ? member(object, field) : null;
-            parts.add(part == null ? codec.element(field, field.getDefaultValue()) : meaning(part, field, false));
+            parts.add(part == null ? json(field, field.getDefaultValue()) : meaning(part, field, false));
         }
         return parts.toString();
     }
@@ -237,12 +306,7 @@ final class FileTarget {
     private @Nullable JsonElement meaning(JsonElement written, FieldDescriptor field, boolean isElement) {
         try {
             Object value = codec.readValue(ParsedValue.of(written), field, isElement);
-            if (value instanceof Message message) {
-                return JsonSource.ofJson(codec.whole(message)).parse();
-            }
-            JsonElement json = value == null ? JsonNull.INSTANCE : codec.element(field, value);
-            // Numbers only have equal values and hashes if both are parsed.
-            return value instanceof Number ? JsonSource.ofJson(json.toString()).parse() : json;
+            return value == null ? JsonNull.INSTANCE : json(field, value);
         } catch (InvalidJsonException e) {
             return null;
         }

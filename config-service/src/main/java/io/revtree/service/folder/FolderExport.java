@@ -8,6 +8,7 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
@@ -140,11 +141,12 @@ public final class FolderExport {
         // Read both sides.
         String name = name();
         List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
-        Layout layout = new Layout(state.schema(), patterns, old == null ? List.of() : old.longKeys());
+        Layout layout = new Layout(state.schema(), spelledAsOnDisk(patterns), old == null ? List.of() : old.longKeys());
         refuseHiddenParts(name, layout);
         Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, listener);
-        List<String> canonical = layout.patterns.patterns();
-        Manifest unexported = new Manifest(name, canonical, null, canonical, List.of(), null);
+
+        List<String> spelled = layout.spelledPatterns();
+        Manifest unexported = new Manifest(name, spelled, null, spelled, List.of(), null);
         List<String> gone = new ArrayList<>();
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
         InputFaults unreadable = new InputFaults();
@@ -195,16 +197,17 @@ public final class FolderExport {
         if (!keepsCommit) {
             keeper.keep(
                     name,
-                    canonical,
+                    layout.patterns.patterns(),
                     old == null || !old.name().equals(name)
                             ? List.of()
-                            : Stream.concat(old.patterns().stream(), old.exportedPatterns().stream())
+                            : Stream.of(old.patterns(), old.exportedPatterns())
+                                    .flatMap(each -> canonical(each).stream())
                                     .distinct()
                                     .toList());
         }
 
         // Write the manifest last: its commit must never be ahead of the files.
-        FolderWriter writer = new FolderWriter(directory, folder);
+        FolderWriter writer = new FolderWriter(directory, folder, layout.top);
         gone.forEach(writer::remove);
         Map<ConfigPath, String> names = write(writer, new FileEditor(layout, folder), files, kept, due);
         String commit =
@@ -213,9 +216,9 @@ public final class FolderExport {
                 writer,
                 new Manifest(
                         name,
-                        canonical,
+                        spelled,
                         commit,
-                        keepsCommit && old != null ? old.exportedPatterns() : canonical,
+                        keepsCommit && old != null ? old.exportedPatterns() : spelled,
                         longKeys(names),
                         Bridge.mappingsHash(state.schema())),
                 isSameFolder);
@@ -246,10 +249,10 @@ public final class FolderExport {
         try {
             Folder empty = new Folder(
                     manifest.name(),
-                    manifest.patterns(),
+                    canonical(manifest.patterns()),
                     exported == null ? null : CommitId.parse(exported),
                     Map.of(),
-                    manifest.exportedPatterns());
+                    canonical(manifest.exportedPatterns()));
             base = plan(empty, compared -> {}).report().baseCommit();
         } catch (ConfigException e) {
             // The base is not known, or the caller may not see it.
@@ -258,6 +261,18 @@ public final class FolderExport {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
+    }
+
+    private List<String> canonical(List<String> patterns) {
+        return TopNames.canonical(state.schema(), patterns);
+    }
+
+    /** Returns patterns with the names that their directories have, or have had. */
+    private List<String> spelledAsOnDisk(List<String> patterns) {
+        List<String> known = Stream.concat(
+                        Stream.ofNullable(old).flatMap(each -> each.patterns().stream()), patterns.stream())
+                .toList();
+        return TopNames.of(state.schema(), known, folder.texts().keySet()).spelled(canonical(patterns));
     }
 
     private String name() {
@@ -273,7 +288,7 @@ public final class FolderExport {
 
     private boolean hasPatterns(Layout layout) {
         Layout before = oldLayout();
-        return before != null && Set.copyOf(before.patterns.patterns()).equals(Set.copyOf(layout.patterns.patterns()));
+        return before != null && Set.copyOf(before.spelledPatterns()).equals(Set.copyOf(layout.spelledPatterns()));
     }
 
     /** Returns the layout of the manifest; null if there is none, or if the schema no longer has its nodes. */
@@ -372,7 +387,9 @@ public final class FolderExport {
                 .filter(file -> due.containsKey(file.path()))
                 .collect(Collectors.toMap(NodeFile::path, file -> file));
         due.forEach((path, content) -> {
-            String name = names.computeIfAbsent(path, unused -> writer.newName(path, format));
+            String name = names.computeIfAbsent(
+                    path,
+                    unused -> writer.newName(path, FileForm.documents(content).size() > 1 ? Format.YAML : format));
             NodeFile file = existing.get(path);
             String before = folder.texts().get(name);
             Message written = files.nodes().get(path.toString());

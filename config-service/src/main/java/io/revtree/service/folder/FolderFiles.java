@@ -8,6 +8,7 @@ import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.folder.Folder;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.request.WriteInput;
@@ -82,7 +83,10 @@ public final class FolderFiles {
         return node;
     }
 
-    /** Reads a folder for a merge into a state. It also refuses a file such as {@code b.txt} in place of the file of an existing node. */
+    /**
+     * Reads a folder for a merge into a state. It also refuses a file such as {@code b.txt} in place of the file of an existing node, and
+     * an empty file for a node with values, since a failed generator leaves one.
+     */
     public static FolderFiles read(Path folder, TreeState head, InputListener listener) {
         FolderFiles read = read(folder, head.schema(), listener);
         InputFaults faults = new InputFaults();
@@ -92,6 +96,18 @@ public final class FolderFiles {
                 faults.add(read.folder.shown(name), Layout.WRONG_ENDING);
             }
         }
+        read.nodes.forEach((path, node) -> {
+            NodeFile file = Objects.requireNonNull(read.files.get(path));
+            if (file.level().hasKeyOutsideFile()
+                    && FileForm.hasAtMost(node, null)
+                    && read.parser.isEmpty(file)
+                    && head.exists(path)
+                    && !FileForm.hasAtMost(head.get(path, 0), null)) {
+                faults.add(
+                        read.folder.shown(file.name()),
+                        "it has no document, but " + path + " has values; write {} to remove them, or export again");
+            }
+        });
         faults.refuse(read.folder.folder(), listener, "");
         return read;
     }
@@ -170,10 +186,10 @@ public final class FolderFiles {
         String commit = manifest.commit();
         return new Folder(
                 manifest.name(),
-                manifest.patterns(),
+                TopNames.canonical(layout.schema, manifest.patterns()),
                 commit == null ? null : CommitId.parse(commit),
                 nodes,
-                manifest.exportedPatterns());
+                TopNames.canonical(layout.schema, manifest.exportedPatterns()));
     }
 
     /** Returns the message of each file, with its key, by the canonical path of its node, in the order of the files' names. */

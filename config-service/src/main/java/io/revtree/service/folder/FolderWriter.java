@@ -28,6 +28,7 @@ final class FolderWriter {
 
     private final Path top;
     private final FolderTexts folder;
+    private final TopNames topNames;
     private final Map<String, Path> entries;
     private final Set<String> directories = new HashSet<>();
     private final String temporary = ".revtree-" + ProcessHandle.current().pid() + ".tmp";
@@ -38,7 +39,8 @@ final class FolderWriter {
     /** The name that the file and the directory of a place have, without an ending. */
     private final Map<ConfigPath, String> stems = new HashMap<>();
 
-    FolderWriter(Path top, FolderTexts folder) {
+    FolderWriter(Path top, FolderTexts folder, TopNames topNames) {
+        this.topNames = topNames;
         this.top = top;
         this.folder = folder;
         this.entries = new HashMap<>(folder.entries());
@@ -86,7 +88,8 @@ final class FolderWriter {
             return stem;
         }
         String directory = path.above().isRoot() ? "" : stem(path.above()) + "/";
-        for (String name : FileNames.of(path.segments().get(path.segments().size() - 1))) {
+        String segment = path.segments().get(path.segments().size() - 1);
+        for (String name : FileNames.of(path.above().isRoot() ? topNames.name(segment) : segment)) {
             stem = directory + name;
             String other = taken.putIfAbsent(FileNames.folded(stem), stem);
             if (other == null || other.equals(stem)) {

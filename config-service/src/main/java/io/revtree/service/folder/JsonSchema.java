@@ -87,6 +87,12 @@ public final class JsonSchema {
                     "additionalProperties",
                     Objects.requireNonNullElse(map.get("additionalProperties"), new JsonObject()));
         }
+        FieldDescriptor items = FileForm.items(top);
+        if (items != null) {
+            JsonObject list = field(items, secrets.contains(items.getFullName()), List.of());
+            schema.add("type", texts(List.of("object", "array")));
+            schema.add("items", Objects.requireNonNullElse(list.get("items"), new JsonObject()));
+        }
         while (!unwritten.isEmpty()) {
             unwritten.remove().run();
         }

@@ -37,12 +37,14 @@ final class Layout {
     final Schema schema;
     final FilePatterns patterns;
     final Level root;
+    final TopNames top;
     private final Map<String, String> longKeys = new HashMap<>();
 
     /** @throws ConfigException for a pattern whose nodes cannot have files */
     Layout(Schema schema, List<String> patterns, Collection<String> longKeys) {
         this.schema = schema;
-        this.patterns = FilePatterns.of(schema, patterns);
+        this.top = TopNames.of(schema, patterns);
+        this.patterns = FilePatterns.of(schema, TopNames.canonical(schema, patterns));
         this.root = Level.root(schema, this.patterns);
         longKeys.forEach(key -> this.longKeys.put(FileNames.shortened(key), key));
     }
@@ -52,7 +54,12 @@ final class Layout {
         Set<String> keys = new HashSet<>(longKeys.values());
         paths.forEach(path ->
                 path.segments().stream().filter(FileNames::canBeShortened).forEach(keys::add));
-        return new Layout(schema, patterns.patterns(), keys);
+        return new Layout(schema, spelledPatterns(), keys);
+    }
+
+    /** Returns the patterns as the manifest has them. */
+    List<String> spelledPatterns() {
+        return top.spelled(patterns.patterns());
     }
 
     /** Returns the files by the paths of their nodes. A file without a node, or with that of another file, is an error. */
@@ -117,12 +124,22 @@ final class Layout {
         Level level = root;
         String[] parts = stem.split("/", -1);
         for (int i = 0; i < parts.length; i++) {
-            String segment = segment(level, parts[i], i == parts.length - 1 ? ending : "");
+            String name = segment(level, parts[i], i == parts.length - 1 ? ending : "");
+            String segment = i == 0 ? top.fieldFor(name) : name;
             segments.add(segment);
             level = level.below(segment);
             if (level == null) {
                 break;
             }
+        }
+        return level;
+    }
+
+    /** Returns the level of a node that has a file. */
+    Level levelOf(ConfigPath path) {
+        Level level = root;
+        for (String segment : path.segments()) {
+            level = Objects.requireNonNull(level.below(segment));
         }
         return level;
     }
@@ -134,7 +151,7 @@ final class Layout {
         Level level = stem.equals(FileNames.ROOT) ? root : levelOf(stem, segments, name.substring(stem.length()));
         if (level == null || !level.isFile) {
             throw new InputException("the file matches no pattern of " + Manifest.FILE + " ("
-                    + String.join(", ", patterns.patterns()) + "); move it, or add a pattern");
+                    + String.join(", ", spelledPatterns()) + "); move it, or add a pattern");
         }
         return new NodeFile(name, ConfigPath.parse("/" + String.join("/", segments)), level);
     }

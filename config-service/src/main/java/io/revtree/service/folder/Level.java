@@ -1,11 +1,13 @@
 package io.revtree.service.folder;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.FileForm;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +32,7 @@ final class Level {
     final @Nullable Level others;
 
     private final List<FieldDescriptor> keyFields;
+    private final boolean hasOnlyFields;
 
     /** @param rests the segments of the patterns that lead here, from here on */
     private Level(PathDeclaration declared, boolean isContainer, List<List<String>> rests) {
@@ -38,6 +41,11 @@ final class Level {
         this.keyFields = declared.keyFields().stream()
                 .map(declared.type()::findFieldByName)
                 .toList();
+        Descriptor type = declared.type();
+        this.hasOnlyFields = FileForm.content(type) == null
+                && FileForm.items(type) == null
+                && FileForm.nextDocuments(type) == null
+                && type.getFields().stream().filter(FileForm::isName).allMatch(keyFields::contains);
         this.isFile = rests.contains(List.<String>of());
         for (List<String> rest : rests) {
             if (!rest.isEmpty() && !rest.get(0).equals(ANY)) {
@@ -82,6 +90,16 @@ final class Level {
     /** Returns the fields that have the key of a child at this level; none for the root and for a single child. */
     List<FieldDescriptor> keyFields() {
         return keyFields;
+    }
+
+    /** Returns whether every file is one object with the fields of its node, at most without the key. */
+    boolean hasOnlyFields() {
+        return hasOnlyFields;
+    }
+
+    /** Returns whether the key is only in the names of the files, as in a directory that was there before the tree. */
+    boolean hasKeyOutsideFile() {
+        return !keyFields.isEmpty() && keyFields.stream().allMatch(FileForm::isName);
     }
 
     /** Returns whether a file has the content of a node at this level. It may list children with keys in any order. */

@@ -1,6 +1,5 @@
 package io.revtree.service.folder;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -23,11 +22,11 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.Json;
-import io.revtree.service.value.MapFile;
+import io.revtree.service.value.FileText;
 import io.revtree.service.value.NodeValues;
-import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
+import io.revtree.service.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +53,7 @@ final class NodeParser {
         this.schema = layout.schema;
         this.patterns = layout.patterns;
         this.folder = folder;
-        this.codec = findings.watching(new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets));
+        this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets);
         this.hasSecrets = !secrets.isEmpty();
     }
 
@@ -71,7 +70,7 @@ final class NodeParser {
         try {
             JsonSource text = completed(file, source);
             Level level = file.level();
-            Message node = codec.readWhole(text, level.declared.type());
+            Message node = findings.watching(codec, shown).readWhole(text, level.declared.type());
             Checks checks = new Checks(file, text, node, faults);
             checks.checkKey();
             if (repeatsKey(level.declared, node)) {
@@ -127,18 +126,23 @@ final class NodeParser {
     }
 
     private JsonSource source(NodeFile file) {
-        return Format.ofFile(file.name())
-                .source(Objects.requireNonNull(folder.texts().get(file.name())));
+        return DocumentFiles.source(
+                file.name(), Objects.requireNonNull(folder.texts().get(file.name())));
+    }
+
+    /** Returns whether a file has no document. Only a node whose key is not a part of its file can have such a file. */
+    boolean isEmpty(NodeFile file) {
+        return isEmpty(file.level(), source(file));
+    }
+
+    private static boolean isEmpty(Level level, JsonSource text) {
+        return level.hasKeyOutsideFile() && text instanceof YamlText yaml && yaml.isEmpty();
     }
 
     /** Returns the text of a file with the parts of the key that only its name has. */
     private JsonSource completed(NodeFile file, JsonSource text) {
         Level level = file.level();
-        JsonElement value = codec.parse(text, level.declared.type());
-        if (value instanceof JsonObject written && written.has(EDITOR_SCHEMA) && !storesEditorSchema(level)) {
-            written.remove(EDITOR_SCHEMA);
-        }
-        JsonSource node = MapFile.asNode(new ParsedValue(text, value, text.place()), level.declared.type());
+        JsonSource node = FileText.asNode(withoutEditorSchema(level, text), level.declared.type());
         if (node.parse() instanceof JsonObject members) {
             List<FieldDescriptor> fields = level.keyFields();
             for (int i = 0; i < fields.size(); i++) {
@@ -154,6 +158,26 @@ final class NodeParser {
             }
         }
         return node;
+    }
+
+    /** Returns a text that is parsed once and for all, without the member that is meant for editors. */
+    private JsonSource withoutEditorSchema(Level level, JsonSource text) {
+        JsonSource parsed;
+        List<? extends JsonSource> documents;
+        try {
+            documents = FileText.documents(isEmpty(level, text) ? JsonSource.ofJson("{}") : text);
+            parsed = documents.size() == 1 ? documents.get(0) : text;
+        } catch (InvalidJsonException e) {
+            throw hasSecrets ? e.unquoted() : e;
+        }
+        for (JsonSource document : documents) {
+            if (document.parse() instanceof JsonObject written
+                    && written.has(EDITOR_SCHEMA)
+                    && !storesEditorSchema(level)) {
+                written.remove(EDITOR_SCHEMA);
+            }
+        }
+        return parsed;
     }
 
     /** Returns whether {@link #EDITOR_SCHEMA} is a value of the nodes, as in a schema that was inferred from such files. */

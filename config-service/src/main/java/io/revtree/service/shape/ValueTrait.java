@@ -54,6 +54,12 @@ public enum ValueTrait {
     FILE_NAME,
     /** The whole of a file that is a map. */
     FILE_CONTENT,
+
+    /** The whole of a file that is a list. */
+    FILE_ITEMS,
+
+    /** The place for the documents that follow a file's first one. It has no values, since these count as those of nodes. */
+    NEXT_DOCUMENTS,
     /** An object whose members are columns of a table, and so never a map. */
     COLUMNS,
     /** A text that cannot be a secret: a public key, or a reference to a variable or a file. */

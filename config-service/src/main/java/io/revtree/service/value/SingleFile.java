@@ -1,11 +1,13 @@
 package io.revtree.service.value;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FileForm;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import java.util.List;
 
@@ -16,11 +18,11 @@ public final class SingleFile {
     /** Returns the text with fields at its top. The path gives it the missing parts of the key that are marked as the name of a file. */
     public static JsonSource asNode(JsonSource file, Schema schema, ConfigPath path) {
         PathDeclaration declared = PathDeclaration.of(schema, path);
-        JsonSource text = MapFile.asNode(file, declared.type());
+        JsonSource text = FileText.asNode(file, declared.type());
         List<FieldDescriptor> key = declared.keyFields().stream()
                 .map(declared.type()::findFieldByName)
                 .toList();
-        if (key.stream().noneMatch(FileForm::isName) || !(MapFile.parsed(text) instanceof JsonObject members)) {
+        if (key.stream().noneMatch(FileForm::isName) || !(parsed(text) instanceof JsonObject members)) {
             return text;
         }
         String[] parts = path.segments().get(path.segments().size() - 1).split(",", -1);
@@ -31,5 +33,13 @@ public final class SingleFile {
             }
         }
         return new ParsedValue(text, members, text.place());
+    }
+
+    private static JsonElement parsed(JsonSource text) {
+        try {
+            return text.parse();
+        } catch (InvalidJsonException e) {
+            throw e.unquoted(); // the text can have secrets
+        }
     }
 }

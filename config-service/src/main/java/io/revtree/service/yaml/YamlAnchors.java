@@ -7,7 +7,7 @@ import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 
-/** The anchors of a YAML document, and the limits on what its aliases repeat: a few lines can stand for more than any memory holds. */
+/** The anchors of a YAML text, and the limits on what its aliases repeat: a few lines can stand for more than any memory holds. */
 final class YamlAnchors {
 
     /** Aliases can repeat this many values in any text, and some more for each of its characters. */
@@ -34,6 +34,11 @@ final class YamlAnchors {
     YamlAnchors(int textLength) {
         valuesMax = VALUES_MIN + VALUES_PER_CHARACTER * textLength;
         characters = textLength;
+    }
+
+    /** Forgets all anchors, since each holds for one document. */
+    void nextDocument() {
+        nodes.clear();
     }
 
     /** Forgets the value that had the anchor of a beginning one. */

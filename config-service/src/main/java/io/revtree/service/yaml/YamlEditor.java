@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.NonStringLiterals;
 import io.revtree.service.yaml.YamlSpans.Item;
 import io.revtree.service.yaml.YamlSpans.Span;
 import java.util.ArrayList;
@@ -36,14 +37,15 @@ public final class YamlEditor {
         JSON
     }
 
-    /** A wanted member, or an element if it has no name. */
-    private record Part(@Nullable String name, JsonElement value) {}
+    /** A wanted member of an object, or an element if it has no object. */
+    private record Part(@Nullable JsonObject object, String name, JsonElement value) {}
 
     private static final Pattern REST_OF_LINE = Pattern.compile("[ \t]*+(?:[#\r\n]|\\z)");
     private static final Pattern COMMENT = Pattern.compile("(?<![ \t])[ \t]++#[^\r\n]*+");
 
     private final String text;
-    private final YamlTarget target;
+    private final YamlHints hints;
+    private final YamlStyles styles;
     private final Syntax syntax;
     private final String lineBreak;
     private final StringBuilder out = new StringBuilder();
@@ -57,20 +59,42 @@ public final class YamlEditor {
     /** True if the next token continues the current line, as behind a dash or a bracket. */
     private boolean joins;
 
-    private YamlEditor(String text, YamlTarget target, Syntax syntax) {
+    private YamlEditor(String text, YamlHints hints, Syntax syntax) {
         this.text = text;
-        this.target = target;
+        this.hints = hints;
+        this.styles = new YamlStyles(hints);
         this.syntax = syntax;
         this.lineBreak = text.contains("\r\n") ? "\r\n" : "\n";
     }
 
-    /** Returns a valid text with another value. The defaults that it leaves out are removed from the target. */
-    public static String edit(String text, YamlTarget target, Syntax syntax) {
-        YamlEditor editor = new YamlEditor(text, target, syntax);
+    /**
+     * Returns a valid text with another value.
+     *
+     * @param value the value, whose unchanged parts are those that were parsed from the text; the edit changes it
+     */
+    public static String edit(String text, JsonElement value, YamlHints hints, Syntax syntax) {
+        YamlEditor editor = new YamlEditor(text, hints, syntax);
         Span root = YamlSpans.of(syntax == Syntax.JSON ? text.replace('\t', ' ') : text);
-        editor.editValue(new Item(root.start(), null, root.start(), root, -1), target.value(), false);
+        editor.editValue(
+                new Item(root.start(), null, root.start(), root, -1),
+                hints.unquoted.isEmpty() ? value : editor.withLiterals(value),
+                false);
         editor.copyTo(text.length());
         return editor.out.toString();
+    }
+
+    /** Returns a value in which the texts that get no quotes are scalars of the syntax. Lists and objects are changed in place. */
+    private JsonElement withLiterals(JsonElement value) {
+        if (value instanceof JsonObject object) {
+            object.asMap().replaceAll((name, member) -> withLiterals(member));
+        } else if (value instanceof JsonArray list) {
+            list.asList().replaceAll(this::withLiterals);
+        } else if (hints.unquoted.contains(value)) {
+            return syntax == Syntax.JSON
+                    ? NonStringLiterals.json(value.getAsString())
+                    : new JsonPrimitive(new YamlScalar(value.getAsString()));
+        }
+        return value;
     }
 
     /** Returns the number of {@code #} outside of scalars, which falls if a comment is lost. */
@@ -95,11 +119,11 @@ public final class YamlEditor {
         Span old = item.value();
         NodeEvent event = old.event();
         if (event instanceof AliasEvent alias) {
-            if (!YamlStyles.isSame(anchors.get(alias.getAlias()), value)) {
+            if (!styles.isSame(anchors.get(alias.getAlias()), value)) {
                 replace(item, value, inFlow);
             }
         } else if (event instanceof ScalarEvent scalar
-                ? YamlStyles.isSame(YamlTag.value(scalar), value)
+                ? styles.isSame(YamlTag.value(scalar), value)
                 : event.getEventId() == Event.ID.MappingStart
                         ? value instanceof JsonObject object && editMapping(item, object)
                         : value instanceof JsonArray list && editList(item, list)) {
@@ -113,10 +137,10 @@ public final class YamlEditor {
         int[] unmoved = IntStream.range(0, owner.value().items().size())
                 .map(i -> i < list.size() ? i : -1)
                 .toArray();
-        int[] partners = target.partners().getOrDefault(list, unmoved);
+        int[] partners = hints.partners.getOrDefault(list, unmoved);
         return editItems(
                 owner,
-                list.asList().stream().map(value -> new Part(null, value)).toList(),
+                list.asList().stream().map(value -> new Part(null, "", value)).toList(),
                 partners);
     }
 
@@ -134,7 +158,7 @@ public final class YamlEditor {
         for (int i = 0; i < values.length; i++) {
             Item item = items.get(i);
             if (!item.isMerge()) {
-                if (target.defaults().contains(object.get(item.name()))
+                if (hints.defaults.contains(object.get(item.name()))
                         && !inherited.containsKey(item.name())
                         && !isCommented(item)) {
                     object.remove(item.name());
@@ -149,8 +173,9 @@ public final class YamlEditor {
         int previous = values.length - 1;
         for (String name : object.keySet()) {
             previous = written.getOrDefault(name, previous);
-            if (!written.containsKey(name) && !YamlStyles.isSame(inherited.get(name), object.get(name))) {
-                added.computeIfAbsent(previous, unused -> new ArrayList<>()).add(new Part(name, object.get(name)));
+            if (!written.containsKey(name) && !styles.isSame(inherited.get(name), object.get(name))) {
+                added.computeIfAbsent(previous, unused -> new ArrayList<>())
+                        .add(new Part(object, name, object.get(name)));
             }
         }
         List<Part> parts = new ArrayList<>(added.getOrDefault(-1, List.of()));
@@ -159,7 +184,7 @@ public final class YamlEditor {
             JsonElement value = values[i];
             partners[i] = value == null ? -1 : parts.size();
             if (value != null) {
-                parts.add(new Part(items.get(i).name(), value));
+                parts.add(new Part(object, items.get(i).name(), value));
             }
             parts.addAll(added.getOrDefault(i, List.of()));
         }
@@ -262,10 +287,18 @@ public final class YamlEditor {
     }
 
     private void add(Part part, Item neighbor, boolean inFlow, boolean hasComma) {
-        String name = part.name == null ? inFlow ? "" : "- " : flow(new JsonPrimitive(part.name), neighbor) + ": ";
-        String item = inFlow || syntax != Syntax.BLOCK
-                ? name + flow(part.value, neighbor)
-                : YamlStyles.block(part.name, part.value);
+        JsonObject object = part.object;
+        String item;
+        if (!inFlow && syntax == Syntax.BLOCK) {
+            item = object == null ? styles.element(part.value) : styles.member(object, part.name);
+        } else if (object == null) {
+            item = (inFlow ? "" : "- ") + flow(part.value, neighbor);
+        } else {
+            item = (syntax == Syntax.JSON
+                            ? new JsonPrimitive(part.name).toString()
+                            : styles.flowName(object, part.name))
+                    + ": " + flow(part.value, neighbor);
+        }
         write((!inFlow || ownsLines(neighbor) ? "\n" : " ") + item + (hasComma ? "," : ""), neighbor);
     }
 
@@ -306,9 +339,12 @@ public final class YamlEditor {
             return quoted != null ? quoted : flow(value, item);
         }
         if (item.slot() == item.start()) {
-            return YamlStyles.block(value);
+            return styles.block(value);
         }
-        String block = YamlStyles.block(item.key() == null ? null : "k", value).replaceFirst("^(?:k:|-) ?", "");
+        JsonObject owner = new JsonObject();
+        owner.add("k", value);
+        String block =
+                (item.key() == null ? styles.element(value) : styles.block(owner)).replaceFirst("^(?:k:|-) ?", "");
         if (old.isBlockScalar() && value.isJsonPrimitive()) {
             if (value.getAsJsonPrimitive().isString() && block.equals(value.getAsString())) {
                 block = text.charAt(old.start()) + "-\n  " + block;
@@ -322,7 +358,7 @@ public final class YamlEditor {
 
     private String flow(JsonElement value, Item place) {
         return syntax != Syntax.JSON
-                ? YamlStyles.flow(value)
+                ? styles.flow(value)
                 : beginsLine(place) ? JsonCodec.pretty(value) : value.toString();
     }
 

@@ -31,22 +31,30 @@ final class YamlPositions {
     /** The value of each anchor; null until the value has ended. */
     private final Map<Anchor, @Nullable Node> anchors = new HashMap<>();
 
-    private YamlPositions(YamlEvents events) {
+    private final int linesBefore;
+
+    private YamlPositions(YamlEvents events, int linesBefore) {
         this.events = events;
+        this.linesBefore = linesBefore;
     }
 
-    /** Returns the positions in the first document that is not empty. */
-    static ValuePositions of(YamlEvents events) {
-        return new YamlPositions(events).read(first(events)).positions;
+    private TextPosition start(Event event) {
+        TextPosition start = YamlEvents.start(event);
+        return linesBefore == 0 ? start : new TextPosition(linesBefore + start.line(), start.column());
+    }
+
+    /** Returns the positions in the first document that is not empty, in a text that follows some lines of its file. */
+    static ValuePositions of(YamlEvents events, int linesBefore) {
+        return new YamlPositions(events, linesBefore).read(first(events)).positions;
     }
 
     /**
      * Returns the position of the innermost value that is a place such as {@code $.devices[3].vlan}, or contains it. The search ends at an
      * alias, since the repeated value may be right where it is written. It keeps no other position: the parsed values may fill the heap.
      */
-    static TextPosition find(String place, YamlEvents events) {
+    static TextPosition find(String place, YamlEvents events, int linesBefore) {
         Event first = first(events);
-        return new YamlPositions(events).innermost(first, first, place, "$".length()).position;
+        return new YamlPositions(events, linesBefore).innermost(first, first, place, "$".length()).position;
     }
 
     /** A value whose path is the first so many characters of a place; 0 for a value elsewhere. */
@@ -54,9 +62,8 @@ final class YamlPositions {
 
     /** Reads a value, which is its own key outside of a mapping. Tries every part that fits, since names can contain dots and brackets. */
     private Match innermost(Event key, Event value, String place, int matched) {
-        boolean isBelowKey =
-                YamlEvents.start(key).line() < YamlEvents.start(value).line();
-        Match longest = new Match(YamlEvents.start(isBelowKey ? key : value), matched);
+        boolean isBelowKey = start(key).line() < start(value).line();
+        Match longest = new Match(start(isBelowKey ? key : value), matched);
         if (!(value instanceof CollectionStartEvent)) {
             return longest;
         }
@@ -84,7 +91,7 @@ final class YamlPositions {
     /** Returns the first event of the first document that is not empty. */
     static Event first(YamlEvents events) {
         Event first = events.next();
-        while (!(first instanceof NodeEvent) || YamlDocument.isNull(first)) {
+        while (!(first instanceof NodeEvent) || YamlReader.isNull(first)) {
             first = events.next();
         }
         return first;
@@ -100,7 +107,7 @@ final class YamlPositions {
         }
         Node node = new Node(
                 new ValuePositions(
-                        YamlEvents.start(event),
+                        start(event),
                         event.getEventId() == Event.ID.MappingStart ? members() : Map.of(),
                         event.getEventId() == Event.ID.SequenceStart ? elements() : List.of()),
                 event instanceof ScalarEvent scalar ? name(scalar) : "");
@@ -128,7 +135,7 @@ final class YamlPositions {
         Map<String, ValuePositions> members = new LinkedHashMap<>();
         List<ValuePositions> merged = new ArrayList<>();
         for (Event key = events.next(); !(key instanceof CollectionEndEvent); key = events.next()) {
-            TextPosition position = YamlEvents.start(key);
+            TextPosition position = start(key);
             String name = read(key).text;
             ValuePositions value = read(events.next()).positions;
             if (YamlTag.isMergeKey(key)) {

@@ -1,8 +1,10 @@
 package io.revtree.service.yaml;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.revtree.internal.proto.json.NonStringLiterals;
 import io.revtree.service.yaml.YamlSpans.Span;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -16,41 +18,74 @@ final class YamlStyles {
     /** Texts such as 10.0.0.1/24 and 100g, but no dates. The writer quotes all texts that begin with a digit. */
     private static final Pattern DIGIT_FIRST = Pattern.compile("(?!0x|\\d{4}-\\d\\d?-)\\d[\\w./:-]*+(?<!:)");
 
-    private YamlStyles() {}
+    private final YamlHints hints;
+
+    YamlStyles(YamlHints hints) {
+        this.hints = hints;
+    }
 
     /** Returns a value as an export writes it. */
-    static String block(JsonElement value) {
+    String block(JsonElement value) {
         YamlWriter writer = new YamlWriter();
-        writer.value(value);
+        write(value, writer);
         return writer.toString();
     }
 
-    /** Returns a member as an export writes it, or an element with its dash if the name is null. */
-    static String block(@Nullable String name, JsonElement value) {
+    /** Returns a value as an export writes it behind a dash. */
+    String element(JsonElement value) {
+        JsonArray list = new JsonArray();
+        list.add(value);
+        return block(list);
+    }
+
+    /** Returns a member of an object as an export writes it. */
+    String member(JsonObject object, String name) {
         YamlWriter writer = new YamlWriter();
-        if (name == null) {
-            writer.beginArray();
-        } else {
+        writer.beginObject();
+        writeMember(object, name, writer);
+        return writer.toString();
+    }
+
+    private void write(JsonElement value, YamlWriter writer) {
+        if (value instanceof JsonObject object) {
             writer.beginObject();
+            object.keySet().forEach(name -> writeMember(object, name, writer));
+            writer.endObject();
+        } else if (value instanceof JsonArray list) {
+            writer.beginArray();
+            list.forEach(element -> write(element, writer));
+            writer.endArray();
+        } else {
+            writer.scalar(value);
+        }
+    }
+
+    private void writeMember(JsonObject object, String name, YamlWriter writer) {
+        if (hints.isUnquoted(object, name)) {
+            writer.unquotedName(name);
+        } else {
             writer.name(name);
         }
-        writer.value(value);
-        return writer.toString();
+        write(object.get(name), writer);
     }
 
     /** Returns a value on one line, fit to stand between brackets. */
-    static String flow(JsonElement value) {
+    String flow(JsonElement value) {
         if (value.isJsonPrimitive() || value.isJsonNull()) {
             String text = block(value);
             return FLOW_SYNTAX.matcher(text).find() ? YamlWriter.quoted(value.getAsString()) : text;
         }
         StringJoiner parts = value.isJsonArray() ? new StringJoiner(", ", "[", "]") : new StringJoiner(", ", "{", "}");
         if (value instanceof JsonObject object) {
-            object.asMap().forEach((name, member) -> parts.add(flow(new JsonPrimitive(name)) + ": " + flow(member)));
+            object.asMap().forEach((name, member) -> parts.add(flowName(object, name) + ": " + flow(member)));
         } else {
             value.getAsJsonArray().forEach(element -> parts.add(flow(element)));
         }
         return parts.toString();
+    }
+
+    String flowName(JsonObject object, String name) {
+        return hints.isUnquoted(object, name) ? name : flow(new JsonPrimitive(name));
     }
 
     /** Returns a text with the quoting of another value; null if it is not a text, or needs the writer's choice. */
@@ -63,7 +98,10 @@ final class YamlStyles {
         if (old.has(ScalarStyle.SINGLE_QUOTED) && YamlWriter.quoted(inner).indexOf('\\') < 0) {
             return "'" + text.replace("'", "''") + "'";
         }
-        if (old.has(ScalarStyle.PLAIN) && DIGIT_FIRST.matcher(text).matches() && !new YamlScalar(text).canBeNumber()) {
+        if (old.has(ScalarStyle.PLAIN)
+                && DIGIT_FIRST.matcher(text).matches()
+                && !new YamlScalar(text).canBeNumber()
+                && !NonStringLiterals.isLiteral(text)) {
             return text;
         }
         return old.has(ScalarStyle.DOUBLE_QUOTED) ? YamlWriter.quoted(text) : null;
@@ -71,7 +109,7 @@ final class YamlStyles {
 
     /** Returns whether two values are spelled alike. Their {@code equals} would take each plain scalar for a number. */
     @SuppressWarnings("ReferenceEquality") // spares writing out an unchanged alias
-    static boolean isSame(@Nullable JsonElement one, JsonElement other) {
+    boolean isSame(@Nullable JsonElement one, JsonElement other) {
         if (one instanceof JsonPrimitive && other instanceof JsonPrimitive) {
             return isText(one) == isText(other) && one.getAsString().equals(other.getAsString());
         }

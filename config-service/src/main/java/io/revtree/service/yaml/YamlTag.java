@@ -89,7 +89,7 @@ enum YamlTag {
         throw YamlEvents.refused(
                 event,
                 "the tag " + name.replace(PREFIX, "!!") + " has no meaning here; write the value itself",
-                "the tag has no meaning here; remove it, or put a text that begins with ! into quotes");
+                "the tag has no meaning here; write the value itself, or keep the file outside the tree. A text that begins with ! needs quotes");
     }
 
     private static boolean isPlain(ScalarEvent event) {

@@ -6,16 +6,16 @@ import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.events.Event;
 
-/** A YAML text as a JSON value. It must have one document, not counting empty ones. Not thread-safe. */
+/** A YAML text as a JSON value. It must have one document, not counting empty ones, unless the caller asks for its {@link #documents}. Not thread-safe. */
 public final class YamlText implements JsonSource {
 
     private final String text;
     private final String ifEmpty;
     private final String ifSeveral;
-    private @Nullable YamlDocument document;
+    private @Nullable List<YamlDocument> documents;
 
     /** Creates the text of a node. */
     public YamlText(String text) {
@@ -31,17 +31,17 @@ public final class YamlText implements JsonSource {
 
     @Override
     public JsonElement parse() {
-        return document().value();
+        return document().parse();
     }
 
     @Override
     public TextPosition positionOf(String place) {
-        return YamlPositions.find(place, events());
+        return YamlPositions.find(place, events(), 0);
     }
 
     @Override
     public ValuePositions positions() {
-        return YamlPositions.of(events());
+        return YamlPositions.of(events(), 0);
     }
 
     @Override
@@ -56,7 +56,15 @@ public final class YamlText implements JsonSource {
 
     /** Returns whether the text has nothing but comments and empty documents, which {@link #parse} refuses. */
     public boolean isEmpty() {
-        return findDocument() == null;
+        return documents().isEmpty();
+    }
+
+    /** Returns the documents that are not empty. */
+    public List<YamlDocument> documents() {
+        if (documents == null) {
+            documents = YamlDocument.allIn(text);
+        }
+        return documents;
     }
 
     private YamlEvents events() {
@@ -64,37 +72,15 @@ public final class YamlText implements JsonSource {
     }
 
     private YamlDocument document() {
-        YamlDocument only = findDocument();
-        if (only == null) {
+        List<YamlDocument> all = documents();
+        if (all.size() > 1) {
+            throw new InvalidJsonException(all.get(1).position(), "a second document begins; " + ifSeveral);
+        }
+        if (all.isEmpty()) {
             throw new InvalidJsonException(
                     new TextPosition(1, 1),
                     (text.contains("#") ? "there is nothing but comments in it" : "it is empty") + "; " + ifEmpty);
         }
-        return only;
-    }
-
-    private @Nullable YamlDocument findDocument() {
-        if (document == null) {
-            document = onlyDocument();
-        }
-        return document;
-    }
-
-    private @Nullable YamlDocument onlyDocument() {
-        YamlEvents events = events();
-        YamlDocument only = null;
-        for (Event event = events.next(); event.getEventId() != Event.ID.StreamEnd; event = events.next()) {
-            if (event.getEventId() == Event.ID.DocumentStart) {
-                YamlDocument next = new YamlDocument(events, text.length());
-                if (next.isEmpty()) {
-                    continue;
-                }
-                if (only != null) {
-                    throw YamlEvents.refused(event, "a second document begins; " + ifSeveral);
-                }
-                only = next;
-            }
-        }
-        return only;
+        return all.get(0);
     }
 }

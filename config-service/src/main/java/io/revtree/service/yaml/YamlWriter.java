@@ -130,6 +130,17 @@ public final class YamlWriter implements JsonSink {
     }
 
     @Override
+    public boolean hasDocuments() {
+        return levels.isEmpty();
+    }
+
+    @Override
+    public void nextDocument() {
+        text.append("\n---\n");
+        inline = true;
+    }
+
+    @Override
     public void name(String name) {
         writeName(isPlain(name) ? name : quoted(name));
     }

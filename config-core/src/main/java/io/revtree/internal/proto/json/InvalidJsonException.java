@@ -73,6 +73,13 @@ public final class InvalidJsonException extends ConfigException {
         return new InvalidJsonException(position, place, position + ", " + place, problem, null);
     }
 
+    /** Returns the exception for a text that a type with more fields could take. The problem quotes nothing that can be a secret. */
+    public static InvalidJsonException lackingField(TextPosition position, String problem) {
+        InvalidJsonException fault = new InvalidJsonException(position, problem);
+        fault.lacksField = true;
+        return fault;
+    }
+
     /** Returns the exception for a value that does not fit its field, in a message of the given type. */
     static InvalidJsonException of(UnfitJsonException fault, TextPosition position, String type) {
         InvalidJsonException unquoted = unfit(position, fault.unquotedPlace(), type, fault.unquoted(), null);

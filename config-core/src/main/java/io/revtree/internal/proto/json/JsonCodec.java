@@ -45,7 +45,7 @@ public final class JsonCodec {
     private final Function<Descriptor, Set<String>> secrets;
 
     private final JsonForm form;
-    private final @Nullable Consumer<FieldDescriptor> altered;
+    private final @Nullable Consumer<Alteration> altered;
 
     /**
      * Creates a codec for the messages of a schema.
@@ -74,7 +74,7 @@ public final class JsonCodec {
             Function<Descriptor, JsonTypes> types,
             Function<Descriptor, Set<String>> secrets,
             JsonForm form,
-            @Nullable Consumer<FieldDescriptor> altered) {
+            @Nullable Consumer<Alteration> altered) {
         this.altered = altered;
         this.form = form;
         this.types = types;
@@ -94,10 +94,10 @@ public final class JsonCodec {
     /**
      * Returns a codec that tells where it reads a value which the native form would not give back, such as a null or a number for a text.
      *
-     * @param listener gets the field, if that has plain spelling
+     * @param listener hears of the fields with plain spelling
      * @return the codec
      */
-    public JsonCodec noting(Consumer<FieldDescriptor> listener) {
+    public JsonCodec noting(Consumer<Alteration> listener) {
         return new JsonCodec(types, secrets, form, listener);
     }
 
@@ -118,7 +118,18 @@ public final class JsonCodec {
      * @return the codec
      */
     public JsonCodec nativeForm(int levels, Predicate<FieldDescriptor> holdsChildren) {
-        return new JsonCodec(types, secrets, new JsonForm(false, true, true, levels, holdsChildren), altered);
+        return new JsonCodec(
+                types, secrets, new JsonForm(JsonForm.Reader.NATIVE, false, true, levels, holdsChildren), altered);
+    }
+
+    /**
+     * Returns a codec that writes the file of a node in a folder. It has the names, the spelling and the {@link FileForm} of the native
+     * form, but adds no unset field and drops no unknown one.
+     *
+     * @return the codec, which reads as this one does
+     */
+    public JsonCodec folderForm() {
+        return new JsonCodec(types, secrets, JsonForm.FOLDER, altered);
     }
 
     /**
@@ -438,7 +449,7 @@ public final class JsonCodec {
             BiFunction<MessageReader, JsonElement, T> read) {
         JsonElement element = parse(source, type);
         try {
-            return read.apply(new MessageReader(types.apply(type), source, whole).noting(altered), element);
+            return read.apply(new MessageReader(types.apply(type), source, whole).noting(altered, element), element);
         } catch (UnfitJsonException e) {
             UnfitJsonException inText = e.below(source.place());
             InvalidJsonException fault = InvalidJsonException.of(inText, source.positionOf(inText.place()), name);

@@ -48,6 +48,20 @@ public interface JsonSink {
     }
 
     /**
+     * Returns whether the syntax lets another document follow the value that begins here.
+     *
+     * @return false for JSON
+     */
+    default boolean hasDocuments() {
+        return false;
+    }
+
+    /** Begins another document, whose value follows. Only a sink that {@link #hasDocuments} is asked for that. */
+    default void nextDocument() {
+        throw new UnsupportedOperationException();
+    }
+
+    /**
      * Writes a value that is neither an object nor an array.
      *
      * @param value a text, a number, a bool or null

@@ -124,6 +124,13 @@ final class JsonTypes {
         return fields.computeIfAbsent(type, JsonTypes::byMember).get(member);
     }
 
+    /** Returns the name of a field under plain spelling. A JSON name that is the proto name of another field would be read as that one. */
+    String spelling(FieldDescriptor field) {
+        return field.toProto().hasJsonName() && field.equals(field(field.getContainingType(), field.getJsonName()))
+                ? field.getJsonName()
+                : field.getName();
+    }
+
     /** Returns the required fields for which null means unset. */
     List<FieldDescriptor> required(Descriptor type) {
         return required.computeIfAbsent(

@@ -2,6 +2,7 @@ package io.revtree.internal.proto.json;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Any;
@@ -31,7 +32,13 @@ final class MessageReader {
     private final JsonTypes types;
     private final JsonSource source;
     private final boolean whole;
-    private @Nullable Consumer<FieldDescriptor> altered;
+    private @Nullable Consumer<Alteration> altered;
+    private JsonElement outermost = JsonNull.INSTANCE;
+
+    /** The object whose member is being read, and the name of that member. */
+    private @Nullable JsonObject currentObject;
+
+    private String memberName = "";
 
     /**
      * Creates a reader for the elements of a text.
@@ -46,14 +53,21 @@ final class MessageReader {
     }
 
     /** See {@link JsonCodec#noting}. */
-    MessageReader noting(@Nullable Consumer<FieldDescriptor> listener) {
+    MessageReader noting(@Nullable Consumer<Alteration> listener, JsonElement text) {
         altered = listener;
+        outermost = text;
         return this;
     }
 
-    private void noteAltered(FieldDescriptor field) {
-        if (altered != null && FileForm.hasPlainSpelling(field.getFile())) {
-            altered.accept(field);
+    private void noteAltered(FieldDescriptor field, @Nullable String effect) {
+        if (altered != null && effect != null && FileForm.hasPlainSpelling(field.getFile())) {
+            altered.accept(new Alteration(
+                    field,
+                    effect,
+                    source,
+                    outermost,
+                    currentObject,
+                    currentObject == null ? field.getName() : memberName));
         }
     }
 
@@ -145,6 +159,11 @@ final class MessageReader {
                     if (set.contains(field) && !field.isMapField()) {
                         throw givenTwice(field);
                     }
+                    currentObject = object;
+                    memberName = member.getKey();
+                    if (altered != null && !memberName.equals(types.spelling(field))) {
+                        noteAltered(field, "is named " + types.spelling(field));
+                    }
                     mergeField(field, member.getValue(), message);
                 } catch (UnfitJsonException e) {
                     FieldDescriptor field = types.field(message.getDescriptorForType(), member.getKey());
@@ -211,12 +230,12 @@ final class MessageReader {
 
     private void mergeField(FieldDescriptor field, JsonElement json, Message.Builder message) {
         if (clears(field, json)) {
-            noteAltered(field);
+            noteAltered(field, "is left out as null");
             return;
         }
         if (field.isRepeated()
                 && (field.isMapField() ? object(json).isEmpty() : array(json).isEmpty())) {
-            noteAltered(field);
+            noteAltered(field, "is left out as empty");
         }
         if (field.isMapField()) {
             mergeMap(field, object(json), message);
@@ -276,8 +295,8 @@ final class MessageReader {
             if (whole) {
                 NumberTexts.refuseLoss(field, json);
             }
-            if (altered != null && json instanceof JsonPrimitive scalar && PlainReading.alters(field, scalar)) {
-                noteAltered(field);
+            if (altered != null && json instanceof JsonPrimitive scalar) {
+                noteAltered(field, PlainReading.effect(field, scalar));
             }
             return isNull(field, json) ? field.getEnumType().findValueByNumber(0) : Scalars.value(field, json);
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Writes a message as JSON in a {@link JsonForm}. Not thread-safe. */
 final class MessageWriter {
@@ -49,14 +50,29 @@ final class MessageWriter {
             write(message);
             return;
         }
-        FieldDescriptor content = FileForm.content(type);
-        Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(fields(message));
-        fields.keySet().removeIf(field -> FileForm.isName(field) || field.equals(content));
+        List<Message> documents = out.hasDocuments() ? FileForm.documents(message) : List.of(message);
+        writeDocument(documents.get(0), FileForm::isName);
+        for (Message next : documents.subList(1, documents.size())) {
+            out.nextDocument();
+            writeDocument(next, field -> FileForm.isName(field) || (FileForm.isKey(field) && !next.hasField(field)));
+        }
+    }
+
+    private void writeDocument(Message document, Predicate<FieldDescriptor> isLeftOut) {
+        if (FileForm.isList(document)) {
+            FieldDescriptor items = Objects.requireNonNull(FileForm.items(document.getDescriptorForType()));
+            levels = -1;
+            writeField(items, document.getField(items));
+            return;
+        }
+        FieldDescriptor content = FileForm.content(document.getDescriptorForType());
+        Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(fields(document));
+        fields.keySet().removeIf(field -> isLeftOut.test(field) || field.equals(content));
         out.beginObject();
-        writeFields(message, fields);
+        writeFields(document, fields);
         if (content != null) {
             levels = -1;
-            writeWithoutName(content, message.getField(content));
+            writeWithoutName(content, document.getField(content));
         }
         out.endObject();
     }
@@ -188,21 +204,12 @@ final class MessageWriter {
     }
 
     private void writeName(FieldDescriptor field) {
-        String name = name(field);
-        if (form.isNative() && NonStringLiterals.isSymbol(name)) {
+        String name = field.toProto().hasJsonName() && isPlain(field) ? types.spelling(field) : field.getName();
+        if (form.keepsLiterals() && NonStringLiterals.isSymbol(name)) {
             out.unquotedName(name);
         } else {
             out.name(name);
         }
-    }
-
-    /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
-    private String name(FieldDescriptor field) {
-        return field.toProto().hasJsonName()
-                        && isPlain(field)
-                        && field.equals(types.field(field.getContainingType(), field.getJsonName()))
-                ? field.getJsonName()
-                : field.getName();
     }
 
     private void writeField(FieldDescriptor field, Object value) {
@@ -223,20 +230,38 @@ final class MessageWriter {
         } else if (value instanceof Message wrapper && keepsFraction(field, wrapper)) {
             FieldDescriptor wrapped = wrapper.getDescriptorForType().findFieldByName("value");
             out.value(PlainNumbers.withDecimals(Scalars.json(wrapped, wrapper.getField(wrapped)), 1));
+        } else if (value instanceof Message wrapper && hasNumber(field, wrapper)) {
+            FieldDescriptor wrapped = wrapper.getDescriptorForType().findFieldByName("value");
+            writeNumber(wrapped, wrapper.getField(wrapped));
         } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
         } else if (value instanceof String text
-                && form.isNative()
+                && form.keepsLiterals()
                 && NonStringLiterals.isValidLiteral(text)
                 && FileForm.isUnquoted(field)) {
             out.unquoted(text);
-        } else if (value instanceof Long && hasPlainNumbers(field)) {
-            out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
-        } else if ((value instanceof Double || value instanceof Float) && hasPlainNumbers(field)) {
-            out.value(PlainNumbers.of(Scalars.json(field, value)));
+        } else if (value instanceof Number && !(value instanceof Integer) && hasPlainNumbers(field)) {
+            writeNumber(field, value);
         } else {
             out.value(Scalars.json(field, value));
         }
+    }
+
+    private void writeNumber(FieldDescriptor field, Object number) {
+        JsonElement json = Scalars.json(field, number);
+        out.value(
+                number instanceof Long
+                        ? new JsonPrimitive(json.getAsBigInteger())
+                        : number instanceof Integer ? json : PlainNumbers.of(json));
+    }
+
+    /** Returns whether a message wraps a number that its program expects without quotes. */
+    private boolean hasNumber(FieldDescriptor field, Message value) {
+        return form.keepsLiterals()
+                && JsonTypes.isWrapper(field.getMessageType())
+                && field.getMessageType().findFieldByName("value").getDefaultValue() instanceof Number
+                && isPlain(field)
+                && isEmpty(value.getUnknownFields());
     }
 
     /** A schema of files has a DoubleValue where they write 60.0, and a double where they write 60. */

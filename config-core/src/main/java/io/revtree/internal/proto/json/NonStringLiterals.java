@@ -67,7 +67,7 @@ public final class NonStringLiterals {
     }
 
     /** Returns a literal as a bool or a number if JSON spells it so, as {@code true} or {@code 1.5}, and otherwise as a string. */
-    static JsonElement json(String literal) {
+    public static JsonElement json(String literal) {
         return JSON_BOOL_OR_NUMBER.matcher(literal).matches()
                 ? JsonParser.parseString(literal)
                 : new JsonPrimitive(literal);

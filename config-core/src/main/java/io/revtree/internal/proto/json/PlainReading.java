@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The leniencies with which a file is read under {@code revtree.plain_spelling}. The native form then differs from that file. */
 final class PlainReading {
@@ -14,6 +15,8 @@ final class PlainReading {
     private static final Pattern YES = Pattern.compile("[Yy]es|[Oo]n");
 
     private static final Pattern NO = Pattern.compile("[Nn]o|[Oo]ff");
+
+    private static final String LOSES_QUOTES = "loses its quotes";
 
     private PlainReading() {}
 
@@ -35,16 +38,21 @@ final class PlainReading {
                 : NO.matcher(word).matches() ? new JsonPrimitive(false) : json;
     }
 
-    /** Returns whether a field stores a scalar with another type, or without a final zero. */
-    static boolean alters(FieldDescriptor field, JsonPrimitive json) {
+    /** Returns how the native form of a field differs from a scalar in its type or its final zero; null if it does not. */
+    static @Nullable String effect(FieldDescriptor field, JsonPrimitive json) {
         return switch (field.getJavaType()) {
-            case STRING ->
-                NonStringLiterals.isLiteral(json.getAsString())
+            case STRING -> {
+                boolean differs = NonStringLiterals.isLiteral(json.getAsString())
                         ? json.isString() == FileForm.isUnquoted(field)
                         : UntypedScalar.isNull(json);
-            case INT, LONG, BOOLEAN -> json.isString();
-            case FLOAT, DOUBLE -> json.isString() || NumberTexts.hasFinalZero(json.getAsString());
-            case BYTE_STRING, ENUM, MESSAGE -> false;
+                yield !differs ? null : json.isString() ? LOSES_QUOTES : "gets quotes";
+            }
+            case INT, LONG, BOOLEAN -> json.isString() ? LOSES_QUOTES : null;
+            case FLOAT, DOUBLE ->
+                json.isString()
+                        ? LOSES_QUOTES
+                        : NumberTexts.hasFinalZero(json.getAsString()) ? "loses its final zero" : null;
+            case BYTE_STRING, ENUM, MESSAGE -> null;
         };
     }
 }

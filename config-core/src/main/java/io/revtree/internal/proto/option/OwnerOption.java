@@ -11,6 +11,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.Keyring;
+import io.revtree.internal.proto.json.FileForm;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -171,6 +172,27 @@ public enum OwnerOption {
 
     INHERIT_DEEP(7761790, Target.MESSAGE, Form.BOOL, "inheritance"),
 
+    /** Release 0.5 would give the devices such a file as a mapping. */
+    FILE_ITEMS(7761791, Target.FIELD, Form.BOOL, "file_forms") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            return FileForm.canHoldItems((FieldDescriptor) declaration)
+                    ? null
+                    : "only a list or a ListValue can have the elements of a file; remove its file_items";
+        }
+    },
+
+    NEXT_DOCUMENTS(7761792, Target.FIELD, Form.BOOL, "file_forms") {
+        @Override
+        @Nullable
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            return FileForm.canHoldDocuments((FieldDescriptor) declaration)
+                    ? null
+                    : "only a list of its own message can have the documents of a file; remove its next_documents";
+        }
+    },
+
     FIELD_RULES(1159, Target.FIELD, "buf.validate.field", "buf.validate.FieldRules"),
     MESSAGE_RULES(1159, Target.MESSAGE, "buf.validate.message", "buf.validate.MessageRules"),
     ONEOF_RULES(1159, Target.ONEOF, "buf.validate.oneof", "buf.validate.OneofRules"),
@@ -287,7 +309,7 @@ public enum OwnerOption {
             return older == null || newer == null || RuleStrength.weakens(older, newer);
         }
         return switch (this) {
-            case DEEP_MERGE, MERGE_KEY, INHERITS, INHERIT_DEEP -> false;
+            case DEEP_MERGE, MERGE_KEY, INHERITS, INHERIT_DEEP, FILE_ITEMS, NEXT_DOCUMENTS -> false;
             case LEGACY_DISABLED, LEGACY_IGNORED -> was.equals(OFF);
             default -> !was.equals(OFF);
         };
