@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,42 @@ class EarlierCommandLineTest {
                 folder, EarlierLibrary.commandLine(version, "add", "/devices", "id=b", "vlan=5"), environment);
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.err()).contains("violation");
+    }
+
+    @Test
+    void itStopsAtFilesThatAreListsWhichItWouldWriteAsMappings() throws Exception {
+        InferShell shell = new InferShell(folder);
+        shell.revtree.file("in/a.yaml", "- x\n");
+        shell.adopt("in");
+
+        ProgramRun refused = ProgramRun.of(
+                folder,
+                EarlierLibrary.commandLine("0.5", "export", "/in/a", "--native"),
+                Map.of("REVTREE_STORE", "rocksdb:" + shell.revtree.store()));
+
+        assertThat(refused.code()).isOne();
+        assertThat(refused.err()).contains("requires file_forms");
+    }
+
+    @Test
+    void theFolderThatItHasWrittenPlansAsUnchanged() throws Exception {
+        FolderShell shell = new FolderShell(folder);
+        shell.write("config/d/a.yaml", "mode: 0644\n");
+        shell.write("config/d/e.yaml", "# later\n");
+        shell.shell.adopt(folder.resolve("config/d").toString());
+        shell.run("revtree add /d name=b mode=0700");
+        run(
+                "0.5",
+                Map.of("REVTREE_STORE", "rocksdb:" + shell.shell.revtree.store()),
+                "export",
+                "--dir=" + folder.resolve("config"),
+                "--split=/d/*",
+                "--force");
+        assertThat(shell.read("config/d/b.yaml")).isEqualTo("name: b\nmode: \"0700\"\n");
+
+        shell.run("revtree plan @config --exact --prune --exit-code");
+
+        assertThat(shell.export().out()).startsWith("0 files written");
     }
 
     @ParameterizedTest

@@ -83,16 +83,6 @@ class FolderFormsTest {
     }
 
     @Test
-    void aFileWithTheKeyAndTheQuotesOfAnEarlierExportStaysAsItIs() {
-        adopt(Map.of("a.yaml", "mode: 0644\n"));
-        shell.write("config/d/a.yaml", "name: a\nmode: \"0644\"\n");
-
-        shell.run("revtree plan @config --exit-code");
-
-        assertThat(shell.export().out()).startsWith("0 files written");
-    }
-
-    @Test
     void aDirectoryKeepsItsNameEvenWhileItHasNoFile() {
         shell.write("config/Edge-Nodes/a.yaml", "port: 1\n");
         shell.adopt("Edge-Nodes", "/edge_nodes");
@@ -139,6 +129,8 @@ class FolderFormsTest {
         assertThat(shell.nativeForm("/d/app"))
                 .isEqualTo("port: 80\n---\nport: 8080\nprofile: dev\n---\nprofile: prod\n");
         assertThat(shell.nativeForm("/d/one")).isEqualTo("port: 1\n");
+        assertThat(shell.shell.exported("/d/app").toString().replace('"', '\''))
+                .isEqualTo("{'port':80,'next_documents':[{'port':8080,'profile':'dev'},{'profile':'prod'}]}");
 
         shell.run("revtree set /d/app 'next_documents[0].port=8081'");
         shell.run("revtree rm /d/app --field 'next_documents[1]'");

@@ -233,6 +233,38 @@ class AgentCommandTest {
 
     @Test
     @Tag("ci")
+    void aFileIsAListOrHasSeveralDocumentsAndIsRestoredInThatForm() throws Exception {
+        cli.file("fleet.proto", """
+                syntax = "proto3";
+                import "revtree/options.proto";
+                import "revtree/rules.proto";
+                option (revtree.plain_spelling) = true;
+                message Fleet { repeated Host hosts = 1 [(revtree.child_node) = {key: "name"}]; }
+                message Host {
+                  string name = 1 [(revtree.file_name) = true];
+                  repeated string file_items = 8 [(revtree.file_items) = true];
+                  repeated Host next_documents = 9 [(revtree.next_documents) = true];
+                }
+                """);
+        succeed("migrate --schema ./fleet.proto --drop Host.serial --drop Host.motd --drop Host.mtu --drop Host.vlans");
+        cli.file("new.yaml", "- good\n");
+        succeed("import ./new.yaml /hosts/h1");
+        succeed("reconcile web /hosts/* --agents --native");
+        program("cat >>inputs; cat h1.yaml >>seen; ! grep -q bad h1.yaml || exit 65");
+
+        try (RunningCommand agent = cli.start(words("agent web /hosts/h1 @h1 --out ./h1.yaml -- ./reload.sh"))) {
+            agent.await(() -> status().contains("1 of 2 applied"));
+            cli.file("new.yaml", "- bad\n---\n- second\n");
+            succeed("import ./new.yaml /hosts/h1");
+            agent.await(() -> agent.printed().contains("the program has run with it"));
+        }
+
+        assertThat(folder.resolve("seen")).content().startsWith("- good\n- bad\n---\n- second\n- good\n");
+        assertThat(Files.readAllLines(folder.resolve("inputs")).get(2)).contains("\"wanted\":[\"good\"]");
+    }
+
+    @Test
+    @Tag("ci")
     void anAgentOfAnEarlierReleaseGetsNoIntegerKeysForItsFile() throws Exception {
         succeed("set /hosts/h1 vlans[10]=true");
         succeed("reconcile web /hosts/* --agents --native");

@@ -102,7 +102,7 @@ public final class FolderFiles {
                     && FileForm.hasAtMost(node, null)
                     && read.parser.isEmpty(file)
                     && head.exists(path)
-                    && !FileForm.hasAtMost(head.get(path, 0), null)) {
+                    && !FileForm.hasAtMost(head.get(path, file.level().named.isEmpty() ? 1 : 0), null)) {
                 faults.add(
                         read.folder.shown(file.name()),
                         "it has no document, but " + path + " has values; write {} to remove them, or export again");

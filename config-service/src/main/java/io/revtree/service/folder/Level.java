@@ -42,9 +42,7 @@ final class Level {
                 .map(declared.type()::findFieldByName)
                 .toList();
         Descriptor type = declared.type();
-        this.hasOnlyFields = FileForm.content(type) == null
-                && FileForm.items(type) == null
-                && FileForm.nextDocuments(type) == null
+        this.hasOnlyFields = FileForm.hasOnlyFields(type)
                 && type.getFields().stream().filter(FileForm::isName).allMatch(keyFields::contains);
         this.isFile = rests.contains(List.<String>of());
         for (List<String> rest : rests) {

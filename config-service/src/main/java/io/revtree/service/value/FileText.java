@@ -35,13 +35,9 @@ public final class FileText {
                 : List.of(new ParsedValue(text, text.parse(), text.place()));
     }
 
-    /** Returns the text of one node with fields at its top, which is the given text for most types. */
+    /** Returns the text of one node with fields at its top, which is the given text for most types. A type that an extension could give another form refuses a text that needs one. */
     public static JsonSource asNode(JsonSource text, Descriptor type) {
-        FieldDescriptor next = FileForm.nextDocuments(type);
-        if (next == null
-                && !FileForm.hasPlainSpelling(type.getFile())
-                && FileForm.content(type) == null
-                && FileForm.items(type) == null) {
+        if (!FileForm.hasPlainSpelling(type.getFile()) && FileForm.hasOnlyFields(type)) {
             return text;
         }
         List<? extends JsonSource> documents;
@@ -53,6 +49,7 @@ public final class FileText {
         if (documents.size() < 2) {
             return documents.isEmpty() ? text : withFields(documents.get(0), type);
         }
+        FieldDescriptor next = FileForm.nextDocuments(type);
         TextPosition second = ((YamlDocument) documents.get(1)).position();
         if (next == null) {
             throw InvalidJsonException.lackingField(

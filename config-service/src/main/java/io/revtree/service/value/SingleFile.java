@@ -18,7 +18,10 @@ public final class SingleFile {
     /** Returns the text with fields at its top. The path gives it the missing parts of the key that are marked as the name of a file. */
     public static JsonSource asNode(JsonSource file, Schema schema, ConfigPath path) {
         PathDeclaration declared = PathDeclaration.of(schema, path);
-        JsonSource text = FileText.asNode(file, declared.type());
+        // A list for the root is a forgotten path, for which a new field is the wrong remedy.
+        JsonSource text = path.isRoot() && FileForm.hasOnlyFields(declared.type())
+                ? file
+                : FileText.asNode(file, declared.type());
         List<FieldDescriptor> key = declared.keyFields().stream()
                 .map(declared.type()::findFieldByName)
                 .toList();

@@ -35,6 +35,11 @@ public final class FileForm {
                 : isSet(field.getOptions(), Options.unquoted);
     }
 
+    /** Returns whether each file of a type is one object of its fields, and never a map, a list or several documents. */
+    public static boolean hasOnlyFields(Descriptor type) {
+        return content(type) == null && items(type) == null && nextDocuments(type) == null;
+    }
+
     /** Returns the map or Struct with the names at the top of a file; null if these names are fields. */
     public static @Nullable FieldDescriptor content(Descriptor type) {
         for (FieldDescriptor field : type.getFields()) {

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Writes a message as JSON in a {@link JsonForm}. Not thread-safe. */
 final class MessageWriter {
@@ -51,14 +50,14 @@ final class MessageWriter {
             return;
         }
         List<Message> documents = out.hasDocuments() ? FileForm.documents(message) : List.of(message);
-        writeDocument(documents.get(0), FileForm::isName);
+        writeDocument(documents.get(0));
         for (Message next : documents.subList(1, documents.size())) {
             out.nextDocument();
-            writeDocument(next, field -> FileForm.isName(field) || (FileForm.isKey(field) && !next.hasField(field)));
+            writeDocument(next);
         }
     }
 
-    private void writeDocument(Message document, Predicate<FieldDescriptor> isLeftOut) {
+    private void writeDocument(Message document) {
         if (FileForm.isList(document)) {
             FieldDescriptor items = Objects.requireNonNull(FileForm.items(document.getDescriptorForType()));
             levels = -1;
@@ -67,7 +66,7 @@ final class MessageWriter {
         }
         FieldDescriptor content = FileForm.content(document.getDescriptorForType());
         Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(fields(document));
-        fields.keySet().removeIf(field -> isLeftOut.test(field) || field.equals(content));
+        fields.keySet().removeIf(field -> FileForm.isName(field) || field.equals(content));
         out.beginObject();
         writeFields(document, fields);
         if (content != null) {
@@ -147,11 +146,15 @@ final class MessageWriter {
         }
         Map<FieldDescriptor, Object> fields = new TreeMap<>(message.getAllFields());
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (field.isRepeated() ? showsEmpty(field) : !field.hasPresence()) {
+            if (field.isRepeated() ? showsEmpty(field) : (!field.hasPresence() && !isKeyOfFirstDocument(field))) {
                 fields.putIfAbsent(field, field.isRepeated() ? List.of() : field.getDefaultValue());
             }
         }
         return fields;
+    }
+
+    private static boolean isKeyOfFirstDocument(FieldDescriptor field) {
+        return FileForm.isKey(field) && FileForm.nextDocuments(field.getContainingType()) != null;
     }
 
     private boolean showsEmpty(FieldDescriptor collection) {
