@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -47,6 +49,32 @@ public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean 
 
     /** The number of rows from which the separator and the header are told. */
     private static final int SAMPLE_ROWS = 100;
+
+    private static final int COLUMNS_MAX = 16_384;
+    private static final int CELL_CHARS_MAX = 16 << 20;
+
+    /** The reason for which the parser has stopped. */
+    private enum Fault {
+        TOO_WIDE(String.format(
+                Locale.ROOT, "it has more than %,d columns; remove some, or check the line breaks", COLUMNS_MAX)),
+        TOO_LONG(String.format(
+                Locale.ROOT, "a cell has more than %,d characters; shorten it, or close its quotes", CELL_CHARS_MAX)),
+        QUOTES("the quotes of a cell are not closed at its end; write a quote within quotes as \"\"");
+
+        final String text;
+
+        Fault(String text) {
+            this.text = text;
+        }
+
+        /** The parser has one type of exception for all faults. */
+        static Fault of(CsvParseException e) {
+            String message = Objects.requireNonNullElse(e.getCause(), e).toString();
+            return message.contains("maximum limit of") ? TOO_WIDE : message.contains(" size of ") ? TOO_LONG : QUOTES;
+        }
+    }
+
+    private record BrokenRow(int number, Fault fault) {}
 
     /** The removal of the blanks around cells without quotes. */
     private static final class Trimming implements FieldModifier {
@@ -116,11 +144,9 @@ public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean 
                 .orElseThrow();
         List<Row> rows = new ArrayList<>();
         Trimming trimming = new Trimming();
-        int broken = parse(text, dialect.separator, trimming, Integer.MAX_VALUE, rows);
-        if (broken > 0) {
-            throw new InputException(
-                    name + ", row " + broken
-                            + ": the quotes of a cell are not closed at its end, or the row is too large; write a quote within quotes as \"\"");
+        BrokenRow broken = parse(text, dialect.separator, trimming, Integer.MAX_VALUE, rows);
+        if (broken != null) {
+            throw new InputException(name + ", row " + broken.number + ": " + broken.fault.text);
         }
         if (rows.isEmpty()) {
             throw new InputException(name + " is empty; give a row of headings, and a row for each node");
@@ -207,7 +233,10 @@ public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean 
 
     private static Dialect dialect(String text, char separator, Predicate<String> isKnown) {
         List<Row> sample = new ArrayList<>();
-        int unused = parse(text, separator, new Trimming(), SAMPLE_ROWS, sample);
+        BrokenRow broken = parse(text, separator, new Trimming(), SAMPLE_ROWS, sample);
+        if (sample.isEmpty() && broken != null && broken.fault == Fault.TOO_WIDE) {
+            return new Dialect(separator, 0, 0, 0, COLUMNS_MAX); // else the file would pass for one column
+        }
         List<Row> even = sample.stream()
                 .filter(row -> row.width() > 1)
                 .collect(Collectors.groupingBy(row -> row.cells.size()))
@@ -235,8 +264,9 @@ public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean 
         return new Dialect(separator, header, most, even.size(), columns);
     }
 
-    /** Adds the rows that are not empty to a list, up to a limit. Returns the number of a malformed row, at which it stops, or else 0. */
-    private static int parse(String text, char separator, Trimming trimming, int limit, List<Row> rows) {
+    /** Adds the rows that are not empty to a list, up to a limit. Returns a malformed row, at which it stops, or else null. */
+    private static @Nullable BrokenRow parse(
+            String text, char separator, Trimming trimming, int limit, List<Row> rows) {
         Iterator<CsvRecord> records = CsvReader.builder()
                 .fieldSeparator(separator)
                 .skipEmptyLines(false)
@@ -244,7 +274,11 @@ public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean 
                 .trimWhitespacesAroundQuotes(true)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .build(CsvRecordHandler.of(cells -> cells.fieldModifier(trimming)), text)
+                .build(
+                        CsvRecordHandler.of(cells -> cells.fieldModifier(trimming)
+                                .maxFields(COLUMNS_MAX)
+                                .maxFieldSize(CELL_CHARS_MAX)),
+                        text)
                 .iterator();
         int number = 1;
         try {
@@ -254,9 +288,9 @@ public record CsvTable(Row header, List<Row> rows, List<Advice> advice, boolean 
                     rows.add(row);
                 }
             }
-            return 0;
+            return null;
         } catch (CsvParseException e) {
-            return number;
+            return new BrokenRow(number, Fault.of(e));
         }
     }
 }
