@@ -31,7 +31,7 @@ class DirectoryImportTest {
         revtree.file("in/onu%2F3.json", "{\"id\": \"onu/3\"}");
         revtree.file("in/.hidden.yaml", "{");
         String before = revtree.run("export").out();
-        revtree.run("import", directory, "/devices").removesNodes();
+        assertThat(revtree.run("import", directory, "/devices").err()).contains("[removes-nodes]", "[keeps-nodes]");
 
         assertThat(revtree.run("export", "--at", "main~1").out()).isEqualTo(before);
         revtree.run("export", "/devices/olt-1", "--format", "yaml").prints("id: olt-1", "vlan: 6");
@@ -103,7 +103,8 @@ class DirectoryImportTest {
     @Test
     void aNameCanBeAKeyOfSeveralFields() {
         revtree.file("in/olt-1,9.yaml", "");
-        revtree.run("import", directory, "/logical_devices/l/ports").commit();
+        assertThat(revtree.run("import", directory, "/logical_devices/l/ports").code())
+                .isZero();
         revtree.run("get", "/logical_devices/l/ports/olt-1,9").succeeds();
         assertThat(revtree.run("import", directory, "/devices/olt-1/ports").err())
                 .contains("its name is not a key");
@@ -142,7 +143,7 @@ class DirectoryImportTest {
                     .contains("+ /devices/new");
             assertThat(anna.run("import", directory, "/devices", "--propose").out())
                     .isEqualTo("1\n");
-            anna.run("import", directory, "/devices").commit();
+            assertThat(anna.run("import", directory, "/devices").out()).matches("[0-9a-f]{64}\n");
         }
     }
 

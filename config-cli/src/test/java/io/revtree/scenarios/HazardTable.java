@@ -16,6 +16,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.revtree.scenarios.Hazard.Command;
 import io.revtree.scenarios.Hazard.Folder;
 import io.revtree.scenarios.Hazard.Import;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -58,6 +59,10 @@ final class HazardTable {
             hazard("an empty file", directory(Map.of("c.yaml", "")), "empties-node"),
             hazard("a folder beside a hotfix", HOSTS.with("a", "{note: new}"), "keeps-drift")
                     .after("set /hosts/c mtu=1200"),
+            hazard(
+                    "a directory with one of three files",
+                    new Import(".", Map.of("a.yaml", "{note: new}"), UTF_8),
+                    "keeps-nodes"),
             hazard("1.10 in a file", directory(Map.of("a.yaml", "{note: first, weight: 1.10}")), "alters-value"),
             hazard("1.10 in a table", table("name,weight\na,1.10\n"), "alters-value"),
             hazard("a table with a footer", table("name,note\na,new\n(1 row)\n"), "ignores-input"),
@@ -135,7 +140,10 @@ final class HazardTable {
         return new Import("hosts.csv", Map.of("hosts.csv", rows), UTF_8);
     }
 
-    private static Import directory(Map<String, String> files) {
+    /** Returns a directory with the files of all hosts, of which some are edited. */
+    private static Import directory(Map<String, String> edited) {
+        Map<String, String> files = new HashMap<>(edited);
+        HOSTS.hosts().forEach((key, host) -> files.putIfAbsent(key + ".yaml", host));
         return new Import(".", files, UTF_8);
     }
 }

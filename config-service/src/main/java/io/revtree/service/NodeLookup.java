@@ -4,10 +4,12 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.FoundNode;
 import io.revtree.NodeNotFoundException;
+import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The reads from which edits are made: of a commit, or of one with a schema that is not stored yet. Streams must be closed. */
@@ -55,6 +57,15 @@ public interface NodeLookup {
 
     /** Returns a node with some levels of children, or with all for -1. */
     Message get(String path, int depth);
+
+    /**
+     * Reports the references to a place and to the nodes below it, while they are found.
+     *
+     * @param path the node or the container
+     * @param limit the number of references after which the search ends; {@link Integer#MAX_VALUE} for all
+     * @param out takes each reference
+     */
+    void referencesTo(String path, int limit, Consumer<Reference> out);
 
     /** Returns the greatest number of edits in one write. */
     default int editsMax() {

@@ -20,7 +20,6 @@ import io.revtree.service.value.NodeValues;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,15 +92,6 @@ public interface TreeState extends NodeReader, NodeLookup {
      * @param out takes each violation
      */
     void checkRules(Violations out);
-
-    /**
-     * Reports the references to a place and to the nodes below it, while they are found.
-     *
-     * @param path the node or the container
-     * @param limit the number of references after which the search ends; {@link Integer#MAX_VALUE} for all
-     * @param out takes each reference
-     */
-    void referencesTo(String path, int limit, Consumer<Reference> out);
 
     /**
      * Returns the references that the own fields of a node make.

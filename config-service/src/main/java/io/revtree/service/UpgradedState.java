@@ -4,11 +4,13 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.FoundNode;
+import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +62,13 @@ public record UpgradedState(TreeState stored, Schema schema) implements NodeLook
     @Override
     public Message get(String path, int depth) {
         return typed(path, stored.get(path, depth));
+    }
+
+    @Override
+    public void referencesTo(String path, int limit, Consumer<Reference> out) {
+        if (isStored(path) && stored.schema().hasRules()) {
+            stored.referencesTo(path, limit, out);
+        }
     }
 
     @Override

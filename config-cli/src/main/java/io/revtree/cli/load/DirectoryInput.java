@@ -49,6 +49,7 @@ final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Consumer<List<String>> withMarkup;
     private final InputFindings findings;
+    private final PruneOptions pruning;
     private final boolean isDryRun;
     private final Terminal terminal;
 
@@ -67,9 +68,11 @@ final class DirectoryInput implements ImportInput {
             Path directory,
             Consumer<List<String>> withMarkup,
             InputFindings findings,
+            PruneOptions pruning,
             boolean isDryRun,
             Terminal terminal) {
         this.findings = findings;
+        this.pruning = pruning;
         this.isDryRun = isDryRun;
         this.withMarkup = withMarkup;
         this.directory = directory;
@@ -78,19 +81,19 @@ final class DirectoryInput implements ImportInput {
 
     @Override
     public ExtendedSchema schema(SchemaExtender extender, String path) {
-        List<Path> parts = subdirectories(path);
+        List<Path> parts = subdirectories(path, false);
         return parts.isEmpty() ? extender.directory(directory, path) : extender.directories(parts);
     }
 
-    /** Returns the directories for the containers of the root, without empty ones; none if the directory itself is for a container. */
-    private List<Path> subdirectories(String path) {
+    /** Returns the directories for the containers of the root; none if the directory itself is for a container. */
+    private List<Path> subdirectories(String path, boolean withEmpty) {
         List<Path> entries = ConfigPath.parse(path).isRoot() ? DocumentFiles.entries(directory) : List.of();
         if (entries.stream().anyMatch(DocumentFiles::isDocument)) {
             return List.of();
         }
         List<Path> all = entries.stream().filter(Files::isDirectory).toList();
         List<Path> filled = all.stream()
-                .filter(each -> !DocumentFiles.entries(each).isEmpty())
+                .filter(each -> withEmpty || !DocumentFiles.entries(each).isEmpty())
                 .toList();
         return filled.isEmpty() ? all : filled; // an import without any file is refused at the first of them
     }
@@ -100,13 +103,14 @@ final class DirectoryInput implements ImportInput {
         maps.clear();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         List<Child> children = new ArrayList<>();
+        NodesWithoutFile others = new NodesWithoutFile(tree.state(), findings);
         containers(path, tree.state().schema()).forEach((source, container) -> {
             TypedPath place = tree.state().place(container);
             PathDeclaration declared = PathDeclaration.of(tree.state().schema(), place.path());
             if (!place.isContainer() || declared.keyFields().isEmpty()) {
                 throw notKeyed(place, declared);
             }
-            List<Path> files = files(source);
+            List<Path> files = files(source, skipped -> others.addContainer(place.path(), skipped));
             if (children.size() + files.size() > tree.state().editsMax()) {
                 throw Write.tooManyEdits(children.size() + files.size());
             }
@@ -120,12 +124,12 @@ final class DirectoryInput implements ImportInput {
         if (!clearing.isEmpty() && !isDryRun && terminal.canAsk()) {
             confirm(clearing);
         }
-        return tree.write(children.stream().map(Child::edit).toList());
+        return tree.write(others.edits(children.stream().map(Child::edit).toList(), maps.keySet(), pruning.isGiven()));
     }
 
     /** Returns the path of the container for each directory that is imported. */
     private Map<Path, String> containers(String path, Schema schema) {
-        List<Path> subdirectories = subdirectories(path);
+        List<Path> subdirectories = subdirectories(path, pruning.allowsEmpty());
         if (subdirectories.isEmpty()) {
             return Map.of(directory, path);
         }
@@ -189,14 +193,17 @@ final class DirectoryInput implements ImportInput {
         }
     }
 
-    private List<Path> files(Path source) {
+    private List<Path> files(Path source, Consumer<List<Path>> onSkipped) {
         Map<Boolean, List<Path>> entries =
                 DocumentFiles.entries(source).stream().collect(Collectors.partitioningBy(DocumentFiles::isDocument));
         List<Path> files = entries.getOrDefault(true, List.of());
-        if (files.isEmpty()) {
-            throw new CommandFault(
-                    source + " has no .yaml, .yml or .json file; import each subdirectory and table by itself");
+        if (files.isEmpty() && !pruning.allowsEmpty()) {
+            throw new CommandFault(source + " has no .yaml, .yml or .json file; "
+                    + (pruning.isGiven()
+                            ? "to remove all children of its container, add --allow-empty"
+                            : "import each subdirectory and table by itself"));
         }
+        onSkipped.accept(entries.getOrDefault(false, List.of()));
         noteSkipped(
                 entries.getOrDefault(false, List.of()),
                 "only the YAML and JSON files directly in the directory are imported");
@@ -210,7 +217,9 @@ final class DirectoryInput implements ImportInput {
         noteSkipped(
                 others.stream().filter(entry -> !Files.isDirectory(entry)).toList(),
                 "only the subdirectories are imported");
-        noteSkipped(others.stream().filter(Files::isDirectory).toList(), "an empty directory changes nothing");
+        noteSkipped(
+                others.stream().filter(Files::isDirectory).toList(),
+                "an empty directory changes nothing" + (pruning.isGiven() ? " without --allow-empty" : ""));
     }
 
     private void noteSkipped(List<Path> skipped, String reason) {

@@ -51,7 +51,8 @@ import picocli.CommandLine.TypeConversionException;
             "The command prints the id of the commit.",
             "Fields and children that are not in the file are removed. Equal ones stay unchanged. The limit is 64 MiB;"
                     + " import a larger tree in parts.",
-            "Each YAML or JSON file of a directory replaces or adds the child with its name as the key. Other children stay."
+            "Each YAML or JSON file of a directory replaces or adds the child with its name as the key. Other children stay,"
+                    + " unless --prune is given."
                     + " Without a PATH, each subdirectory is imported into the container with its name, in one commit."
                     + " The directory must then have no YAML or JSON file of its own.",
             "A table changes only its rows and columns, and adds missing nodes; an empty cell changes nothing."
@@ -63,6 +64,7 @@ import picocli.CommandLine.TypeConversionException;
             "  revtree import olt.json /devices/olt-01",
             "  revtree import devices/ /devices",
             "  revtree import devices/ /devices --extend --dry-run",
+            "  revtree import devices/ /devices --prune",
             "  revtree import devices.csv /devices"
         })
 public final class ImportCommand extends CommitCommand {
@@ -101,6 +103,9 @@ public final class ImportCommand extends CommitCommand {
 
     @Mixin
     private ExtendOptions extension = new ExtendOptions();
+
+    @Mixin
+    private PruneOptions pruning = new PruneOptions();
 
     private final InputFindings findings = new InputFindings();
     private final ImportProgress progress = new ImportProgress();
@@ -231,6 +236,7 @@ public final class ImportCommand extends CommitCommand {
 
     private ImportInput read() {
         boolean isDirectory = !file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file));
+        pruning.check(isDirectory);
         if (isDirectory && format != null) {
             throw usage("the files of a directory are read by their endings; leave out --format");
         }
@@ -242,7 +248,12 @@ public final class ImportCommand extends CommitCommand {
         }
         if (isDirectory) {
             return new DirectoryInput(
-                    Path.of(file), withMarkup::addAll, findings, options().isDryRun(), terminal());
+                    Path.of(file),
+                    withMarkup::addAll,
+                    findings,
+                    pruning,
+                    options().isDryRun(),
+                    terminal());
         }
         if (format == null && file.matches("(?is).*\\.(xlsx?|ods)")) {
             throw new CommandFault(file + " is a workbook; save its sheet as CSV, and import that");

@@ -32,7 +32,9 @@ final class ImportProgress {
                 progress.begin("parsing the input");
             }
             outcome = input.put(path, new ImportTarget(target.state(), target.codec(), edits -> {
-                written = edits;
+                written = edits.stream()
+                        .filter(edit -> !(edit instanceof Edit.Remove))
+                        .toList();
                 progress.begin("writing the nodes");
                 return target.write(edits);
             }));

@@ -35,7 +35,7 @@ final class LostValues {
             return Stream.empty();
         }
         List<ConfigPath> explicit = write.intent().edits().stream()
-                .filter(edit -> edit instanceof Edit.Remove || edit instanceof Edit.Move)
+                .filter(edit -> (edit instanceof Edit.Remove && !prunes(write, edit)) || edit instanceof Edit.Move)
                 .map(edit -> write.before().place(edit.path()).path())
                 .toList();
         Places removed = new Places();
@@ -59,8 +59,14 @@ final class LostValues {
                 || reviewsFiles(write)
                 || (write.intent().mayBeOutdated()
                         && write.intent().edits().stream()
-                                .anyMatch(edit -> (edit instanceof Edit.Put || edit instanceof Edit.PutChildren)
-                                        && hasNodesBelow(write.before(), edit.path())));
+                                .anyMatch(edit -> prunes(write, edit)
+                                        || ((edit instanceof Edit.Put || edit instanceof Edit.PutChildren)
+                                                && hasNodesBelow(write.before(), edit.path()))));
+    }
+
+    /** Returns whether an edit removes a node because it has no file, and not because somebody has named it. */
+    private static boolean prunes(AdvisedWrite write, Edit edit) {
+        return edit instanceof Edit.Remove && write.options().input().isFromFiles();
     }
 
     private static boolean reviewsFiles(AdvisedWrite write) {

@@ -113,6 +113,7 @@ final class Reversals {
             return Bridge.pathAndAncestors(path)
                     .map(byPath::get)
                     .anyMatch(edit -> edit instanceof Edit.PutChildren
+                            || edit instanceof Edit.Remove
                             || (edit instanceof Edit.Put put
                                     && (put.isWhole() || put.path().equals(path))));
         };

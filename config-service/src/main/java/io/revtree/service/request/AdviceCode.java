@@ -17,6 +17,7 @@ public enum AdviceCode {
     REMOVES_NODES("Nodes are removed because the input lacks them."),
     EMPTIES_NODE("The input has nothing but the key for a node that has values."),
     KEEPS_DRIFT("The tree still differs from the folder afterwards."),
+    KEEPS_NODES("An imported container keeps nodes for which the directory has no file."),
     ALTERS_VALUE("A value is stored with another type or spelling than its file has."),
     IGNORES_INPUT("A file, a row or a cell of the input is skipped."),
     MISREADS_TABLE("The encoding of a table is guessed, or a row has too many cells."),
@@ -40,7 +41,8 @@ public enum AdviceCode {
     MIGRATION_STEP("A step of a migration is skipped, is repeated, cannot be reversed, or publishes its values.");
 
     /** The codes that only the reader of a file can find, since the edits no longer show them. */
-    public static final Set<AdviceCode> OF_READERS = Set.of(ALTERS_VALUE, IGNORES_INPUT, MISREADS_TABLE, NULL_AS_TEXT);
+    public static final Set<AdviceCode> OF_READERS =
+            Set.of(KEEPS_NODES, ALTERS_VALUE, IGNORES_INPUT, MISREADS_TABLE, NULL_AS_TEXT);
 
     private final String meaning;
 

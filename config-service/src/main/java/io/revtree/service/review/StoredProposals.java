@@ -33,8 +33,9 @@ final class StoredProposals {
             AdviceCode.PLAIN_HISTORY,
             AdviceCode.MIGRATION_STEP);
 
-    /** The advice that only the request shows, and whose texts name layers and their values. */
-    private static final Set<AdviceCode> OF_LAYERS = Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED);
+    /** The advice that only the request shows, and whose texts name nodes outside the change, such as layers and their values. */
+    private static final Set<AdviceCode> OF_OTHER_NODES =
+            Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED, AdviceCode.KEEPS_NODES);
 
     private StoredProposals() {}
 
@@ -53,7 +54,7 @@ final class StoredProposals {
     static List<InputAdvice> kept(List<Advice> advice) {
         return advice.stream()
                 .filter(each ->
-                        each.isAnyOf(AdviceCode.OF_READERS) || each.isAnyOf(OF_REQUEST) || each.isAnyOf(OF_LAYERS))
+                        each.isAnyOf(AdviceCode.OF_READERS) || each.isAnyOf(OF_REQUEST) || each.isAnyOf(OF_OTHER_NODES))
                 .limit(ADVICE_MAX)
                 .map(each -> InputAdvice.newBuilder()
                         .setCode(each.code())
@@ -67,7 +68,7 @@ final class StoredProposals {
     static List<Advice> advice(Entry entry, Permit permit) {
         return entry.getAdviceList().stream()
                 .map(each -> new Advice(each.getCode(), each.getPlace(), each.getText(), null))
-                .filter(each -> permit.readsAll() || !each.isAnyOf(OF_LAYERS))
+                .filter(each -> permit.readsAll() || !each.isAnyOf(OF_OTHER_NODES))
                 .toList();
     }
 
