@@ -11,6 +11,7 @@ import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.Page;
 import io.revtree.service.TreeState;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.NodeValues;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnsibleInventory {
     private static final String ALL = "/groups/all";
+    private static final int NAMED_MAX = 10;
 
     private final TreeState state;
     private final JsonCodec codec;
@@ -43,15 +46,22 @@ final class AnsibleInventory {
     private final Set<String> allHosts = new LinkedHashSet<>();
     private final Map<String, Set<String>> hostsByGroup = new TreeMap<>(Map.of("all", allHosts));
     private final Set<FieldDescriptor> seenFields = new HashSet<>();
+    private final Set<String> omitted = new TreeSet<>();
     private String variablesOfAll = "";
     private @Nullable String unevaluated;
 
     AnsibleInventory(
-            TreeState state, JsonCodec codec, List<String> groupBy, boolean allowsTemplates, boolean isRevealed) {
+            TreeState state,
+            JsonCodec codec,
+            List<String> groupBy,
+            boolean allowsTemplates,
+            boolean isRevealed,
+            boolean omitsSecrets) {
         this.state = state;
         this.codec = codec;
         this.groupBy = groupBy.stream().map(NodeValues::path).toList();
-        this.values = new AnsibleValues(allowsTemplates, isRevealed, place -> unevaluated = place);
+        this.values = new AnsibleValues(
+                allowsTemplates, isRevealed, omitsSecrets ? omitted : null, place -> unevaluated = place);
     }
 
     /** Adds a node as the host that the end of its path names. */
@@ -97,6 +107,10 @@ final class AnsibleInventory {
             throw AnsibleValues.refusal(
                     place, "an object cannot name a group; give --group-by a single value or a list of them");
         } else if (groups instanceof JsonPrimitive name && !name.getAsString().isEmpty()) {
+            if (AnsibleValues.isSealed(name) && !values.isRevealed()) {
+                throw AnsibleValues.refusal(
+                        place, "a sealed secret cannot name a group; give --reveal, or group by another field");
+            }
             group(place, values.unsealed(place, name).getAsString()).add(host);
         }
     }
@@ -136,6 +150,12 @@ final class AnsibleInventory {
         if (unevaluated != null) {
             note.accept(Text.plain(unevaluated)
                     + " looks like a template, and stays a text; add --templates to evaluate such texts");
+        }
+        if (!omitted.isEmpty()) {
+            note.accept("left out " + Text.count(omitted.size(), "variable", "variables") + " with secrets: "
+                    + Text.plain(String.join(", ", Page.first(List.copyOf(omitted), NAMED_MAX)))
+                    + (omitted.size() > NAMED_MAX ? " and " + (omitted.size() - NAMED_MAX) + " more" : "")
+                    + "; a task that uses one fails");
         }
         lines.accept("{");
         hostsByGroup.forEach((group, hosts) -> {

@@ -6,7 +6,11 @@ import io.revtree.SealedText;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.text.Text;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The translation of native values into the JSON of Ansible, which evaluates every text that lacks a mark, and obeys keys that begin
@@ -14,13 +18,25 @@ import java.util.function.Consumer;
  *
  * @param allowsTemplates true to leave texts unmarked
  * @param isRevealed true if the secrets were asked for in the clear
+ * @param omitted gets the names of the variables that are left out for their secrets; null to refuse these
  * @param onTemplate gets the place of each text that looks like a template, and is marked as plain
  */
-record AnsibleValues(boolean allowsTemplates, boolean isRevealed, Consumer<String> onTemplate) {
+record AnsibleValues(
+        boolean allowsTemplates,
+        boolean isRevealed,
+        @Nullable Set<String> omitted,
+        Consumer<String> onTemplate) {
 
     /** Returns the variables of a node as a JSON object. */
     String variables(String path, Message node, JsonCodec codec) {
-        return codec.line(node, out -> new HostVariables(this, path, out));
+        Set<String> withSecrets = new HashSet<>();
+        Supplier<String> json = () -> codec.line(node, out -> new HostVariables(this, path, withSecrets, out));
+        String first = json.get();
+        if (omitted == null || withSecrets.isEmpty()) {
+            return first;
+        }
+        omitted.addAll(withSecrets);
+        return json.get(); // the first pass meets a secret only after the beginning of its variable
     }
 
     static boolean looksLikeTemplate(String text) {
@@ -39,15 +55,19 @@ record AnsibleValues(boolean allowsTemplates, boolean isRevealed, Consumer<Strin
         return new CommandFault(Text.plain(place + ": " + problem));
     }
 
+    static boolean isSealed(JsonPrimitive text) {
+        return text.getAsString().startsWith(SealedText.PREFIX)
+                || text.getAsString().startsWith(SealedText.PREFIX_BASE64);
+    }
+
     /** Returns a value unless it is a sealed secret. */
     JsonPrimitive unsealed(String place, JsonPrimitive text) {
-        if (text.getAsString().startsWith(SealedText.PREFIX)
-                || text.getAsString().startsWith(SealedText.PREFIX_BASE64)) {
+        if (isSealed(text)) {
             throw refusal(
                     place,
                     isRevealed
                             ? "this secret stays sealed; revtree get --effective --reveal tells why, or set it again"
-                            : "Ansible would take this sealed secret for its value; add --reveal, which needs the right reveal");
+                            : "Ansible would take this sealed secret for its value; add --reveal, which needs the right reveal, or --omit-secrets");
         }
         return text;
     }

@@ -104,6 +104,12 @@ public final class FindCommand extends RevealingCommand {
                     "With --format ansible: let Ansible evaluate stored texts, so that their writers can run code on the controller.")
     private boolean allowsTemplates;
 
+    @Option(
+            names = "--omit-secrets",
+            description =
+                    "With --format ansible: leave out each variable that has a secret, and name it on stderr. A task that uses it fails.")
+    private boolean omitsSecrets;
+
     private boolean isInventory() {
         return "ansible".equalsIgnoreCase(format);
     }
@@ -121,6 +127,12 @@ public final class FindCommand extends RevealingCommand {
         }
         if (isInventory() ? !columns.isEmpty() : allowsTemplates || !groupBy.isEmpty()) {
             throw usage("--columns needs --format csv, and --group-by and --templates need --format ansible");
+        }
+        if (omitsSecrets && (reveals() || !isInventory())) {
+            throw usage(
+                    isInventory()
+                            ? "--omit-secrets leaves out what --reveal prints; give one of them"
+                            : "--omit-secrets needs --format ansible");
         }
         if ((isNative() || reveals()) && text != null) {
             throw usage("--text prints no nodes; leave out --native and --reveal");
@@ -141,8 +153,8 @@ public final class FindCommand extends RevealingCommand {
         Search search = new Search(pattern, arguments, null);
         if (isInventory()) {
             Function<FoundNode, Message> values = reveals() ? new SharedSecrets(content)::revealed : FoundNode::message;
-            AnsibleInventory inventory =
-                    new AnsibleInventory(state, tree.service().nativeCodec(0), groupBy, allowsTemplates, reveals());
+            AnsibleInventory inventory = new AnsibleInventory(
+                    state, tree.service().nativeCodec(0), groupBy, allowsTemplates, reveals(), omitsSecrets);
             try (Stream<FoundNode> nodes = state.find(search)) {
                 nodes.forEach(node -> inventory.add(node.path(), values.apply(node)));
             }

@@ -4,6 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.JsonSink;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The filter that turns the native form of one node into Ansible's variables while it is written. Used once. */
 final class HostVariables implements JsonSink {
@@ -11,6 +13,13 @@ final class HostVariables implements JsonSink {
     static final String NO_HOST = "this node cannot be a host; give a pattern such as '/hosts/*'";
 
     private static final String UNSAFE = "__ansible_unsafe";
+
+    /** The value in place of a secret. Without any, Ansible would silently take that of the group all, or the default of a role. */
+    private static final JsonPrimitive UNDEFINED =
+            new JsonPrimitive("{{ undef(hint='revtree has left out a secret, because of --omit-secrets') }}");
+
+    /** Ansible evaluates its own passwords for every task, and can ask for a missing one. */
+    private static final Pattern LOGIN_PASSWORD = Pattern.compile("ansible_(.*_)?pass(word|phrase)?");
 
     /** The last part that was written, as far as it can belong to a stored mark: an object with one text named __ansible_unsafe. */
     private enum Written {
@@ -22,13 +31,17 @@ final class HostVariables implements JsonSink {
 
     private final AnsibleValues values;
     private final String path;
+    private final Set<String> withSecrets;
     private final JsonSink out;
+    private String variable = "";
     private String place;
     private int depth;
     private boolean isLeftOut;
     private Written last = Written.OTHER;
 
-    HostVariables(AnsibleValues values, String path, JsonSink out) {
+    /** @param withSecrets the variables to leave out; if secrets are omitted, it gets each further one that has a secret */
+    HostVariables(AnsibleValues values, String path, Set<String> withSecrets, JsonSink out) {
+        this.withSecrets = withSecrets;
         this.values = values;
         this.path = path;
         this.out = out;
@@ -63,8 +76,14 @@ final class HostVariables implements JsonSink {
     @Override
     public void name(String name) {
         if (depth == 1) {
+            variable = name;
             place = path + " " + name;
-            isLeftOut = name.equals("groups"); // Ansible hides it behind its own variable of that name
+            // Ansible hides groups behind its own variable of that name.
+            isLeftOut = name.equals("groups") || withSecrets.contains(name);
+            if (withSecrets.contains(name) && !LOGIN_PASSWORD.matcher(name).matches()) {
+                out.name(checked(name));
+                out.scalar(UNDEFINED);
+            }
         }
         if (last == Written.BRACE && name.equals(UNSAFE) && !isLeftOut) {
             out.name(name);
@@ -79,11 +98,19 @@ final class HostVariables implements JsonSink {
         if (!(value instanceof JsonPrimitive text && text.isString())) {
             pass(() -> out.scalar(value));
         } else if (last == Written.MARK_NAME) {
-            out.scalar(values.unsealed(place, text));
+            out.scalar(unsealed(text));
             last = Written.MARK_TEXT;
         } else {
-            pass(() -> writeText(values.unsealed(place, text)));
+            pass(() -> writeText(unsealed(text)));
         }
+    }
+
+    private JsonPrimitive unsealed(JsonPrimitive text) {
+        if (values.omitted() != null && AnsibleValues.isSealed(text)) {
+            withSecrets.add(variable);
+            return UNDEFINED;
+        }
+        return values.unsealed(place, text);
     }
 
     private void writeText(JsonPrimitive text) {
