@@ -156,7 +156,7 @@ class AnsibleConverterTest {
                         .err())
                 .contains("group all inline cannot be decrypted");
 
-        assertThat(project.adopt("-i inv --vault-password-file pass"))
+        assertThat(project.adopt("-i inv --vault-password-file pass --details"))
                 .contains("stay readable in the tree:\n  b\n")
                 .doesNotContain("hidden");
         assertThat(project.shell.run("revtree export").out()).contains("open");
@@ -227,7 +227,7 @@ class AnsibleConverterTest {
         project.file("inv/group_vars/all.yml", "{stage: prod, url: '{{ stage }}', acl: {b: 1, a: 2}}");
         project.file("inv/group_vars/os_Debian.yml", "pkg: apache2");
 
-        assertThat(project.adopt("-i inv"))
+        assertThat(project.adopt("-i inv --details"))
                 .contains("os_Debian.yml", "web: eu", "matters:\n  acl")
                 .doesNotContain("all.yml");
 
