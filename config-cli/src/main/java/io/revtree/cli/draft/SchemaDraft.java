@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The files of a stored schema while fields are added and changed. Everything else stays as it is stored. Not thread-safe. */
 public final class SchemaDraft {
@@ -49,6 +50,9 @@ public final class SchemaDraft {
     private final Schema stored;
     private final Map<String, FileDescriptorProto.Builder> files = new LinkedHashMap<>();
     private final Map<String, DescriptorProto.Builder> messages = new HashMap<>();
+
+    /** The renames wait for the end, since the other changes find fields by their stored names. */
+    private final Map<FieldDescriptor, String> newNames = new LinkedHashMap<>();
 
     public SchemaDraft(Schema stored) {
         this.stored = stored;
@@ -70,7 +74,9 @@ public final class SchemaDraft {
         }
     }
 
+    /** Returns the files with all changes. */
     public FileDescriptorSet files() {
+        newNames.forEach(this::applyName);
         return FileDescriptorSet.newBuilder()
                 .addAllFile(files.values().stream()
                         .map(FileDescriptorProto.Builder::build)
@@ -202,11 +208,15 @@ public final class SchemaDraft {
             FileDescriptorProto.Builder file, DescriptorProto.Builder message, FieldDescriptorProto.Builder field) {
         if (file.getSyntax().equals("proto3")) {
             field.setProto3Optional(true).setOneofIndex(message.getOneofDeclCount());
-            message.addOneofDeclBuilder()
-                    .setName((field.getName().startsWith("_") ? "X" : "_") + field.getName()); // as protoc names it
+            message.addOneofDeclBuilder().setName(oneofFor(field.getName()));
         } else if (file.getOptions().getFeatures().getFieldPresence() == FeatureSet.FieldPresence.IMPLICIT) {
             field.getOptionsBuilder().getFeaturesBuilder().setFieldPresence(FeatureSet.FieldPresence.EXPLICIT);
         }
+    }
+
+    /** Returns the name that protoc gives the oneof of an optional field. */
+    private static String oneofFor(String field) {
+        return (field.startsWith("_") ? "X" : "_") + field;
     }
 
     private void setType(
@@ -275,14 +285,50 @@ public final class SchemaDraft {
 
     /** Switches off the merge key of a field, and those that name it. */
     private void dropMergeKeys(FieldDescriptor field) {
+        setMergeKeys(field, "", true);
+    }
+
+    /** Replaces the merge keys that name a field, and perhaps that of the field itself. */
+    private void setMergeKeys(FieldDescriptor field, String name, boolean includesOwn) {
         stored.mergeKeys().forEach((list, key) -> {
             int dot = list.lastIndexOf('.');
             message("." + list.substring(0, dot)).getFieldBuilderList().stream()
                     .filter(each -> each.getName().equals(list.substring(dot + 1)))
-                    .filter(each -> list.equals(field.getFullName())
+                    .filter(each -> (includesOwn && list.equals(field.getFullName()))
                             || (each.getTypeName() + "." + key).equals("." + field.getFullName()))
-                    .forEach(each -> set(each, RulesProto.mergeKey, ""));
+                    .forEach(each -> set(each, RulesProto.mergeKey, name));
         });
+    }
+
+    /** Makes the proto name of a field its JSON name too, in place of the default one. */
+    public void stateJsonName(FieldDescriptor field) {
+        field(field).setJsonName(field.getName());
+    }
+
+    /** Renames a field that is not the key of a container. Its number and its stated JSON name stay. */
+    public void rename(FieldDescriptor field, String name) {
+        setMergeKeys(field, name, false);
+        newNames.put(field, name);
+    }
+
+    /** Returns the names of a message's fields, with the added ones and the new names of renamed ones. */
+    public Stream<String> fieldNames(Descriptor type) {
+        return Stream.concat(
+                message("." + type.getFullName()).getFieldList().stream().map(FieldDescriptorProto::getName),
+                type.getFields().stream().flatMap(field -> Stream.ofNullable(newNames.get(field))));
+    }
+
+    private void applyName(FieldDescriptor field, String name) {
+        String owner = "." + field.getContainingType().getFullName();
+        FieldDescriptorProto.Builder renamed = field(field).setName(name);
+        if (renamed.getProto3Optional()) {
+            message(owner).getOneofDeclBuilder(renamed.getOneofIndex()).setName(oneofFor(name));
+        }
+        if (field.isMapField()) {
+            String entry = InferredNames.pascal(name) + "Entry";
+            message("." + field.getMessageType().getFullName()).setName(entry);
+            renamed.setTypeName(owner + "." + entry);
+        }
     }
 
     /** Renames the only key field of a message, in all its containers. */

@@ -81,7 +81,12 @@ public final class StoredFields {
                                 RulesProto.UNIQUE_FIELD_NUMBER,
                                 Options.ACCESS_FIELD_NUMBER)
                         .anyMatch(field.getOptions().getUnknownFields()::hasField)
-                || (type != null && type.getOptions().getUnknownFields().hasField(VALUE_RULES));
+                || (type != null && hasRule(type));
+    }
+
+    /** Returns whether a message has a rule of its own, which may name its fields. */
+    public static boolean hasRule(Descriptor type) {
+        return type.getOptions().getUnknownFields().hasField(VALUE_RULES);
     }
 
     /** Returns the {@linkplain InferredNames#folded folded} names that a new field of a message cannot have. */
