@@ -15,8 +15,12 @@ final class InferShell {
     private final Path folder;
 
     InferShell(Path folder) {
+        this(folder, new CommandLineRun(folder));
+    }
+
+    InferShell(Path folder, CommandLineRun revtree) {
         this.folder = folder;
-        this.revtree = new CommandLineRun(folder);
+        this.revtree = revtree;
     }
 
     Result attempt(String line) {
@@ -50,8 +54,12 @@ final class InferShell {
         return follow(run("revtree infer --extend " + arguments + " > extended.proto"));
     }
 
-    private Result follow(Result advice) {
-        advice.err().lines().filter(line -> line.startsWith("  revtree ")).forEach(this::run);
+    /** Runs the commands that another one has printed, with the key file of {@link #adopt}. */
+    Result follow(Result advice) {
+        advice.err()
+                .lines()
+                .filter(line -> line.startsWith("  revtree "))
+                .forEach(line -> run(line.replace("KEY_FILE", "net.key")));
         return advice;
     }
 

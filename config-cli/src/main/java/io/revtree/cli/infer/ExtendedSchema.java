@@ -7,15 +7,12 @@ import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.proto.SchemaText;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.text.Text;
-import io.revtree.service.value.Arguments;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
-/** A stored schema with all that some input needs, the findings on the way, and the commands that store it. */
+/** A stored schema with all that some input needs, and the findings on the way. */
 public final class ExtendedSchema {
     private final Schema stored;
     private final FileDescriptorSet files;
@@ -26,18 +23,13 @@ public final class ExtendedSchema {
     /** The arguments with which {@code infer --extend} gives this schema. */
     private final String arguments;
 
-    /** The name of this program in a shell. */
-    private final String program;
-
     ExtendedSchema(
             Schema stored,
             FileDescriptorSet files,
             List<InferredChild> children,
             Map<String, Set<String>> absentLayers,
             Map<InferenceNote, Set<String>> notes,
-            String arguments,
-            String program) {
-        this.program = program;
+            String arguments) {
         this.stored = stored;
         this.files = files;
         this.children = children;
@@ -57,12 +49,20 @@ public final class ExtendedSchema {
 
     /** Returns whether a stored field changes, so that an upgrade is not enough. */
     public boolean needsMigration() {
-        return notes.containsKey(InferenceNote.MIGRATION) || renamesKey();
+        return notes.containsKey(InferenceNote.MIGRATION) || renames();
     }
 
-    /** Returns whether a key gives up its name, for which the next extension adds a field. */
-    boolean renamesKey() {
-        return notes.containsKey(InferenceNote.RENAMED_KEY);
+    /** Returns whether a key or another field gives up its name, for which the next extension adds a field. */
+    boolean renames() {
+        return has(InferenceNote.RENAMED_KEY) || has(InferenceNote.RENAMED_FIELD) || has(InferenceNote.RENAMED_LATER);
+    }
+
+    boolean needsFirstKey() {
+        return has(InferenceNote.SECRET) && stored.sealingKey() == null;
+    }
+
+    boolean has(InferenceNote note) {
+        return notes.containsKey(note);
     }
 
     /** Lists the findings on stderr. */
@@ -75,37 +75,8 @@ public final class ExtendedSchema {
         lines.forEach(line -> terminal.errorLine("  " + Text.plain(line)));
     }
 
-    /**
-     * Returns the commands that write the schema to a file, and store it.
-     *
-     * @param nextCommand makes a command for the same tree of its arguments
-     * @param keyOption the option, behind a blank, that lets a command reveal secrets; empty if none is needed
-     */
-    public List<String> migrationCommands(UnaryOperator<String> nextCommand, String keyOption) {
-        String file = isOneFile() ? "extended.proto" : "extended.desc";
-        String infer = "infer --extend " + arguments;
-        return Stream.concat(
-                        Stream.of(
-                                isOneFile()
-                                        ? nextCommand.apply(infer) + " > " + file
-                                        : nextCommand.apply(infer + " --descriptor-set " + file)),
-                        storingCommands(file, nextCommand, keyOption).stream())
-                .toList();
-    }
-
-    /** Returns the commands that store the schema from a file. */
-    List<String> storingCommands(String file, UnaryOperator<String> nextCommand, String keyOption) {
-        return sealing(
-                (needsMigration() ? "migrate" : "schema") + " --schema " + Arguments.quoted(file)
-                        + (notes.containsKey(InferenceNote.RESEALED) ? keyOption : ""),
-                nextCommand);
-    }
-
-    /** Returns a command that stores the schema, with a new key if the tree gets its first secret. */
-    List<String> sealing(String command, UnaryOperator<String> nextCommand) {
-        return notes.containsKey(InferenceNote.SECRET) && stored.sealingKey() == null
-                ? List.of(program + " keygen net.key", nextCommand.apply(command + " --seal-with net.key"))
-                : List.of(nextCommand.apply(command));
+    String arguments() {
+        return arguments;
     }
 
     List<InferredChild> children() {

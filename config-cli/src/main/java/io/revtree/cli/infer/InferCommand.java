@@ -3,7 +3,6 @@ package io.revtree.cli.infer;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.ServiceCommand;
-import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.layers.InheritOptions;
@@ -83,9 +82,16 @@ public final class InferCommand extends ServiceCommand {
         if (descriptorSet != null && !isExtension) {
             throw usage("--descriptor-set needs --extend");
         }
-        ExtendedSchema schema = new SchemaExtender(
-                        isExtension ? stored() : SchemaExtender.emptySchema(), guesses, layers, tables, terminal())
-                .sources(sources, path);
+        try (TreeConnection tree = isExtension ? openToRead() : null) {
+            ExtendedSchema schema = new SchemaExtender(
+                            tree == null ? null : tree.head(), guesses, layers, tables, terminal())
+                    .sources(sources, path);
+            print(schema, out);
+            printNextCommands(schema, tree);
+        }
+    }
+
+    private void print(ExtendedSchema schema, Output out) {
         if (isExtension) {
             Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
         } else {
@@ -99,13 +105,6 @@ public final class InferCommand extends ServiceCommand {
         }
         out.flush();
         schema.printNotes(terminal());
-        printNextCommands(schema);
-    }
-
-    private Schema stored() {
-        try (TreeConnection tree = openToRead()) {
-            return tree.head().schema();
-        }
     }
 
     private static void write(Path file, FileDescriptorSet files) {
@@ -116,51 +115,58 @@ public final class InferCommand extends ServiceCommand {
         }
     }
 
-    private void printNextCommands(ExtendedSchema schema) {
-        String condition = "";
-        List<String> commands = new ArrayList<>();
-        if (!isExtension) {
-            condition = "with the schema saved as net.proto and REVTREE_STORE set, ";
-            commands.addAll(schema.sealing("init --schema net.proto --root " + SchemaExtender.ROOT, this::nextCommand));
+    private void printNextCommands(ExtendedSchema schema, @Nullable TreeConnection tree) {
+        NextCommands next = new NextCommands(
+                terminal(), spec(), tree == null ? null : address(), this::nextCommand, this::onBranch);
+        if (tree == null) {
+            next.given("with the schema saved as net.proto and REVTREE_STORE set to a new store");
+            next.addInit(schema);
         } else if (!schema.isChanged()) {
-            condition = "the stored schema fits, so ";
+            next.given("since the stored schema fits");
         } else if (descriptorSet != null) {
-            commands.addAll(schema.storingCommands(descriptorSet.toString(), this::onBranch, keyOption()));
+            next.addChange(schema, descriptorSet.toString(), tree);
         } else if (schema.isOneFile()) {
-            condition = "with the schema saved as extended.proto, ";
-            commands.addAll(schema.storingCommands("extended.proto", this::onBranch, keyOption()));
+            next.given("with the schema saved as extended.proto");
+            next.addChange(schema, "extended.proto", tree);
         } else {
-            condition = "the schema has several files, so ";
-            commands.addAll(schema.migrationCommands(this::onBranch, keyOption()));
+            next.given("since the schema has several files");
+            next.addChange(schema, null, tree);
         }
+        if (schema.renames()) {
+            next.add("schema --schema " + next.addInference(schema));
+        }
+        if (schema.has(InferenceNote.NEEDS_QUOTES)) {
+            next.given("once the ambiguous values and very long numbers in free JSON have quotes");
+        }
+        if (schema.has(InferenceNote.NARROW_KEY)) {
+            next.given("once the keys are corrected");
+        }
+        addImports(schema, next);
+        next.print();
+    }
+
+    private void addImports(ExtendedSchema schema, NextCommands next) {
         Set<String> folders = new LinkedHashSet<>();
         for (InferredChild child : schema.children()) {
             for (String key : schema.absentLayers(child)) {
-                commands.add(onBranch("add /" + child.name() + " "
-                        + Arguments.quoted(child.key().get(0) + "=" + key)));
+                next.addWrite("add /" + child.name() + " "
+                        + Arguments.quoted(child.key().get(0) + "=" + key));
             }
             Path folder = child.source().resolve("..").normalize();
             if (isExtension && Manifest.isIn(folder)) { // an import would overwrite the hotfixes that apply keeps
                 folders.add(folder.toString().isEmpty() ? "." : folder.toString());
                 continue;
             }
-            List<String> words = new ArrayList<>(
-                    List.of("import", child.source().toString(), path == null ? "/" + child.name() : path));
+            List<String> words = new ArrayList<>(List.of(path == null ? "/" + child.name() : path));
             if (child.shape().has(ValueTrait.COLUMNS)) {
                 words.addAll(tables.arguments());
             }
-            if (schema.renamesKey()) {
-                words.add("--extend");
-            }
-            commands.add(onBranch(words.stream().map(Arguments::quoted).collect(Collectors.joining(" "))));
+            next.addWrite("import " + NextCommands.path(child.source()) + " "
+                    + words.stream().map(Arguments::quoted).collect(Collectors.joining(" ")));
         }
-        folders.forEach(folder -> commands.add(onBranch("apply " + Arguments.quoted(folder))));
-        ExtendedSchema.list(condition + "the next commands are", commands, terminal());
-    }
-
-    private String keyOption() {
-        return address() instanceof StoreAddress && !terminal().environment().containsKey("REVTREE_KEY_FILE")
-                ? " --key-file net.key"
-                : "";
+        if (!folders.isEmpty() && (schema.has(InferenceNote.SECRET) || schema.has(InferenceNote.RESEALED))) {
+            next.given("once the files have the output of revtree seal in place of the secrets listed above");
+        }
+        folders.forEach(folder -> next.addWrite("apply " + NextCommands.path(folder)));
     }
 }

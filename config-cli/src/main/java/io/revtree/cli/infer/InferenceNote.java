@@ -48,6 +48,10 @@ enum InferenceNote {
     NARROW_KEY(
             "keys whose type cannot change to fit the new values; correct these, or import all rows into a new container"),
     RENAMED_KEY("keys that a migration must rename, since a file uses their name for something else"),
+    RENAMED_FIELD(
+            "names for which a migration must rename a stored field, whose files keep their spelling; field paths and drivers get its new name"),
+    RENAMED_LATER(
+            "names for which a second migration must rename a stored field, since the first one changes its type"),
     MIGRATION("stored fields that need a migration"),
     STORED_SPELLING(
             "stored values whose spelling the migration changes: 1.0 becomes 1, and 010, dates and numeric names get quotes"),

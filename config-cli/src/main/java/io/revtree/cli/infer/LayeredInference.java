@@ -58,6 +58,7 @@ final class LayeredInference {
     record Result(FileDescriptorSet files, List<InferredChild> children, Map<String, Set<String>> absentLayers) {}
 
     private final Schema stored;
+    private final LongNumbers numbers;
     private final GuessOptions guesses;
     private final BiConsumer<InferenceNote, String> notes;
     private final List<InferredChild> children;
@@ -76,10 +77,12 @@ final class LayeredInference {
 
     private LayeredInference(
             Schema stored,
+            LongNumbers numbers,
             List<InferredChild> children,
             GuessOptions guesses,
             BiConsumer<InferenceNote, String> notes) {
         this.stored = stored;
+        this.numbers = numbers;
         this.schema = stored;
         this.children = new ArrayList<>(children);
         this.guesses = guesses;
@@ -89,15 +92,16 @@ final class LayeredInference {
     /** Returns the stored files with the inheritance that the options declare, and with all fields that the input needs. */
     static Result infer(
             Schema stored,
+            LongNumbers numbers,
             List<InferredChild> children,
             GuessOptions guesses,
             InheritOptions options,
             LayerReferences references,
             BiConsumer<InferenceNote, String> notes) {
         if (!options.isGiven() && stored.layers().isEmpty()) {
-            return new Result(new SchemaGrowth(stored, guesses, notes).filesFor(children), children, Map.of());
+            return new Result(new SchemaGrowth(stored, numbers, guesses, notes).filesFor(children), children, Map.of());
         }
-        return new LayeredInference(stored, children, guesses, notes).run(options, references);
+        return new LayeredInference(stored, numbers, children, guesses, notes).run(options, references);
     }
 
     private Result run(InheritOptions options, LayerReferences references) {
@@ -130,7 +134,8 @@ final class LayeredInference {
     }
 
     private void addAndShareNewFields() {
-        FileDescriptorSet files = new SchemaGrowth(schema, guesses, this::noteUnlessInNewChild).filesFor(children);
+        FileDescriptorSet files =
+                new SchemaGrowth(schema, numbers, guesses, this::noteUnlessInNewChild).filesFor(children);
         Set<String> known = new TypeFamilies(schema)
                 .nodeTypes().stream()
                         .flatMap(type -> type.getFields().stream())
@@ -173,7 +178,7 @@ final class LayeredInference {
         Schema extended = stored;
         for (InferredChild child : added) { // one by one, so that no two share a message
             extended = SchemaWrite.builder(
-                            extended, new SchemaGrowth(extended, guesses, findings).filesWithStub(child), null)
+                            extended, new SchemaGrowth(extended, numbers, guesses, findings).filesWithStub(child), null)
                     .build();
         }
         return extended;

@@ -10,6 +10,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.NodeLookup;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.text.InputException;
 import io.revtree.service.value.Arguments;
@@ -29,6 +30,7 @@ public final class SchemaExtender {
     static final String ROOT = "config.Root";
 
     private final Schema stored;
+    private final LongNumbers numbers;
     private final GuessOptions guesses;
     private final InheritOptions layers;
     private final LayerReferences references;
@@ -38,14 +40,21 @@ public final class SchemaExtender {
     private final Terminal terminal;
     private final Map<InferenceNote, Set<String>> notes = new EnumMap<>(InferenceNote.class);
 
-    public SchemaExtender(Schema stored, GuessOptions guesses, TableOptions tables, Terminal terminal) {
-        this(stored, guesses, new InheritOptions(), tables, terminal);
+    public SchemaExtender(NodeLookup tree, GuessOptions guesses, TableOptions tables, Terminal terminal) {
+        this(tree, guesses, new InheritOptions(), tables, terminal);
     }
 
-    SchemaExtender(Schema stored, GuessOptions guesses, InheritOptions layers, TableOptions tables, Terminal terminal) {
+    /** @param tree null for a first inference */
+    SchemaExtender(
+            @Nullable NodeLookup tree,
+            GuessOptions guesses,
+            InheritOptions layers,
+            TableOptions tables,
+            Terminal terminal) {
         this.layers = layers;
         this.references = new LayerReferences(layers);
-        this.stored = stored;
+        this.stored = tree == null ? emptySchema() : tree.schema();
+        this.numbers = new LongNumbers(tree);
         this.terminal = terminal;
         this.guesses = guesses;
         this.tables = tables;
@@ -53,7 +62,7 @@ public final class SchemaExtender {
         this.scan = new InputScan(paths, guesses, references, terminal, this::keep);
     }
 
-    static Schema emptySchema() {
+    private static Schema emptySchema() {
         FileDescriptorSet.Builder files = FileDescriptorSet.newBuilder();
         files.addFileBuilder()
                 .setName("net.proto")
@@ -102,25 +111,18 @@ public final class SchemaExtender {
     }
 
     private ExtendedSchema extended(List<InferredChild> children, List<String> input, @Nullable String path) {
-        String arguments = Stream.of(
-                        input,
+        Stream<String> options = Stream.of(
                         tables.arguments(),
                         path == null ? List.<String>of() : List.of("--at-path", path),
                         guesses.arguments(),
                         layers.arguments())
-                .flatMap(List::stream)
-                .map(Arguments::quoted)
+                .flatMap(List::stream);
+        String arguments = Stream.concat(input.stream().map(NextCommands::path), options.map(Arguments::quoted))
                 .collect(Collectors.joining(" "));
         LayeredInference.Result inferred =
-                LayeredInference.infer(stored, children, guesses, layers, references, this::keep);
+                LayeredInference.infer(stored, numbers, children, guesses, layers, references, this::keep);
         return new ExtendedSchema(
-                stored,
-                inferred.files(),
-                inferred.children(),
-                inferred.absentLayers(),
-                notes,
-                arguments,
-                terminal.command());
+                stored, inferred.files(), inferred.children(), inferred.absentLayers(), notes, arguments);
     }
 
     private void keep(InferenceNote note, String place) {

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchemaGrowth {
     private final Schema stored;
+    private final LongNumbers numbers;
     private final GuessOptions guesses;
     private final BiConsumer<InferenceNote, String> notes;
     private final SchemaDraft draft;
@@ -72,8 +73,9 @@ final class SchemaGrowth {
         WiderTypes widening = WiderTypes.CELLS;
     }
 
-    SchemaGrowth(Schema stored, GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
+    SchemaGrowth(Schema stored, LongNumbers numbers, GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
         this.stored = stored;
+        this.numbers = numbers;
         this.guesses = guesses;
         this.notes = notes;
         this.draft = new SchemaDraft(stored);
@@ -147,7 +149,7 @@ final class SchemaGrowth {
         if (!own.has(ValueTrait.FILE_NAME) && (FileForm.isName(key) || isUnstated)) {
             renameKey(key, nodes, path);
             renamesKeysFor(key.getContainingType(), key.getName(), nodes);
-            // A migration pairs fields by name, so only the next extension can add this one.
+            postpone(key.getName(), own, place);
             nodes.members().remove(key.getName());
         } else if (isUnstated && own.count() == 0) {
             draft.set(key, Options.fileName, true);
@@ -155,6 +157,17 @@ final class SchemaGrowth {
         } else if (isPlain(key.getFile()) && own.count() != (FileForm.isName(key) ? 0 : nodes.count())) {
             notes.accept(InferenceNote.OTHER_FORM, path + (FileForm.isName(key) ? " is left out" : " is added"));
         }
+    }
+
+    /**
+     * Infers a member whose name a stored field still has, for the findings and the options alone. A migration pairs fields by name, so
+     * only the next extension can add its field.
+     */
+    private void postpone(String name, DataShape member, DataPlace owner) {
+        DataShape object = new DataShape();
+        object.members().put(name, member);
+        List<InferredField> unused =
+                new SchemaInference(guesses, true, notes).fields(object, owner::member, List.of(), Set.of());
     }
 
     private void renameKey(FieldDescriptor key, DataShape nodes, String place) {
@@ -189,6 +202,7 @@ final class SchemaGrowth {
             FieldDescriptor field = StoredFields.named(type, name, areColumns);
             if (field == null) {
                 if (renamesKeysFor(type, name, shape)) {
+                    postpone(name, member, owner);
                     return;
                 }
                 NewMembers added = newMembers(shared.firstOwner(type, name, areColumns));
@@ -238,6 +252,12 @@ final class SchemaGrowth {
         shared.alike(field).forEach(other -> uses.put(other, use));
         InferredType type = InferredType.of(field);
         acceptRepeatedOptions(field, shape, place);
+        if (!widening.of(field, shape).equals(type)
+                && numbers.nodeWith(shared.alike(field)).isPresent()) {
+            // The stored numbers count as they would in a first inference from all files.
+            List.of(shape, type.cardinality().itemsOf(shape))
+                    .forEach(each -> each.traits().addAll(Set.of(ValueTrait.BEYOND_DOUBLE, ValueTrait.BARE_LITERAL)));
+        }
         InferredType wider = widening.of(field, shape);
         if (!wider.equals(type)) {
             use.misfits.merge(shape);
@@ -362,6 +382,12 @@ final class SchemaGrowth {
             throw new CommandFault(place.path()
                     + " is not always a list, and a migration would unwrap the stored ones; correct the input, or give "
                     + field.getFile().getName() + " the option (revtree.plain_spelling)");
+        }
+        Optional<String> node = type.isFree() ? numbers.nodeWith(List.of(field)) : Optional.empty();
+        if (node.isPresent()) {
+            throw new CommandFault(
+                    place.path() + " needs free JSON, which cannot hold the long number that " + node.get()
+                            + " has there; migrate that number's field to a string first, correct the input, or import it into a new container");
         }
         draft.widen(field, type);
         if (becomesUnquoted(field, type, use.misfits)) {

@@ -10,10 +10,9 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.StepProgress;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.cli.terminal.UsageFault;
-import io.revtree.service.text.Text;
+import io.revtree.service.TreeHead;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,32 +51,31 @@ final class ExtendOptions {
     /**
      * Returns the schema that an input needs; null if the stored one fits.
      *
-     * @param migration returns the commands that store a schema with wider types
+     * @param migration prints the commands that store a schema with wider types
      */
     @Nullable
     Schema schemaFor(
             ImportInput input,
             TableOptions tables,
             String path,
-            Schema stored,
+            TreeHead head,
             Terminal terminal,
-            Function<ExtendedSchema, List<String>> migration) {
+            Consumer<ExtendedSchema> migration) {
         ExtendedSchema extended;
         try (StepProgress progress = new StepProgress(terminal)) {
             progress.begin("inferring the schema");
-            extended = input.schema(new SchemaExtender(stored, guesses, tables, terminal), path);
+            extended = input.schema(new SchemaExtender(head, guesses, tables, terminal), path);
         }
         extended.printNotes(terminal);
         if (extended.needsMigration()) {
-            terminal.errorLine("revtree: these commands convert the stored values:");
-            migration.apply(extended).forEach(command -> terminal.errorLine("  " + Text.plain(command)));
+            migration.accept(extended);
             throw new CommandFault(
                     "a stored field must change first, and nothing was committed; run the commands above, and repeat the import");
         }
         if (!extended.isChanged()) {
             return null;
         }
-        return withKey(extended.schema(), stored);
+        return withKey(extended.schema(), head.schema());
     }
 
     private Schema withKey(Schema newer, Schema stored) {

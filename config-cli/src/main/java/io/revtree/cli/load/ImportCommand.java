@@ -5,11 +5,11 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.Violation;
-import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.NextCommands;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
@@ -28,12 +28,10 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.TextInput;
-import io.revtree.service.value.Arguments;
 import io.revtree.service.value.SourceLocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -169,7 +167,7 @@ public final class ImportCommand extends CommitCommand {
         TreeHead head = tree.head();
         for (int tries = 1; ; tries++) {
             Schema newer =
-                    extension.schemaFor(given, tables, place, head.schema(), terminal(), this::migrationCommands);
+                    extension.schemaFor(given, tables, place, head, terminal(), schema -> printMigration(schema, tree));
             if (newer == null) {
                 return put(given, place, asStored(tree, head));
             }
@@ -191,17 +189,12 @@ public final class ImportCommand extends CommitCommand {
         }
     }
 
-    private List<String> migrationCommands(ExtendedSchema schema) {
+    private void printMigration(ExtendedSchema schema, TreeConnection tree) {
+        NextCommands next = new NextCommands(terminal(), spec(), address(), this::nextCommand, this::onBranch);
         if (file.equals("-") || format != null) {
-            note("infer reads a file by its ending: save the input as .yaml, .json or .csv, and name that file");
+            next.given("with the input saved as a .yaml, .json or .csv file, and that file as the argument of infer");
         }
-
-        List<String> keyFiles = spec().findOption("--key-file").originalStringValues();
-        boolean needsKey = !keyFiles.isEmpty()
-                || (address() instanceof StoreAddress && terminal().variable("REVTREE_KEY_FILE") == null);
-        return schema.migrationCommands(
-                this::onBranch,
-                needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
+        next.printMigration(schema, tree);
     }
 
     /** Writes the input, and names the places of the secrets that cannot be sealed. */
