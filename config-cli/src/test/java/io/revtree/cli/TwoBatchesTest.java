@@ -69,9 +69,6 @@ class TwoBatchesTest {
             "\"text\"",
             "null");
 
-    /** Further spellings of {@code a_b}. A later one would fill the stored field, so only a single batch has them. */
-    private static final String OTHER_SPELLINGS = "\"(a_b|aB)\":";
-
     @TempDir
     private Path folder;
 
@@ -80,12 +77,7 @@ class TwoBatchesTest {
     void randomDocumentsComeOutEqual(int firstBatch) {
         long seed = Long.getLong("revtree.seed", 1);
         Random random = new Random(seed * DOCUMENTS + firstBatch);
-        List<JsonObject> documents = documents(random).stream()
-                .map(each -> firstBatch == DOCUMENTS
-                        ? each
-                        : JsonParser.parseString(each.toString().replaceAll(OTHER_SPELLINGS, "\"ab\":"))
-                                .getAsJsonObject())
-                .toList();
+        List<JsonObject> documents = documents(random);
         InferShell shell = new InferShell(folder);
         for (int i = 0; i < DOCUMENTS; i++) {
             boolean isJson = random.nextBoolean();

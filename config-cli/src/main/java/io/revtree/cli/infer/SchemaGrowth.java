@@ -48,6 +48,7 @@ final class SchemaGrowth {
     private final SchemaDraft draft;
     private final Set<String> secrets;
     private final SharedFields shared;
+    private final YieldedNames yielded;
 
     private final Map<Descriptor, NewMembers> additions = new LinkedHashMap<>();
     private final Map<FieldDescriptor, FieldUse> uses = new LinkedHashMap<>();
@@ -81,6 +82,7 @@ final class SchemaGrowth {
         this.draft = new SchemaDraft(stored);
         this.secrets = stored.secretFields();
         this.shared = new SharedFields(stored);
+        this.yielded = new YieldedNames(shared, draft);
     }
 
     /** Returns the stored files with all that some children need. */
@@ -93,6 +95,7 @@ final class SchemaGrowth {
         addFields();
         guesses.requireMatched();
         changeFields();
+        yielded.rename(field -> uses.containsKey(field) && uses.get(field).misfitPlace != null, notes);
         return draft.files();
     }
 
@@ -200,6 +203,16 @@ final class SchemaGrowth {
             DataPlace place = owner.member(name);
             guesses.overruleSecret(member, place);
             FieldDescriptor field = StoredFields.named(type, name, areColumns);
+            if (field != null
+                    && !areColumns
+                    && !name.equals(StoredFields.spelling(field))
+                    && canYieldName(field, node)) {
+                if (yielded.take(name, field, place.path())) {
+                    postpone(name, member, owner);
+                    return;
+                }
+                field = null;
+            }
             if (field == null) {
                 if (renamesKeysFor(type, name, shape)) {
                     postpone(name, member, owner);
@@ -243,6 +256,18 @@ final class SchemaGrowth {
                         isSecret);
             }
         });
+    }
+
+    /** Returns whether a field can give up the name that its files do not use. Paths, rules and an owner's programs may rely on it. */
+    private boolean canYieldName(FieldDescriptor field, @Nullable PathDeclaration node) {
+        boolean isInPaths =
+                node != null && (node.keyFields().contains(field.getName()) || node.child(field.getName()) != null);
+        return isInferred()
+                && FileForm.hasPlainSpelling(field.getFile()) // without it, exports have the proto name
+                && !isInPaths
+                && !field.equals(FileForm.content(field.getContainingType()))
+                && shared.families().namesakes(field).stream()
+                        .noneMatch(each -> hasRules(each) || StoredFields.hasRule(each.getContainingType()));
     }
 
     /** Records the demands of one place on a field, and returns whether its single values keep their type. */
@@ -327,6 +352,7 @@ final class SchemaGrowth {
     private List<InferredField> newFields(Descriptor type, SchemaInference inference) {
         NewMembers added = newMembers(type);
         Set<String> taken = shared.takenNames(type, added.shape.members().keySet());
+        taken.addAll(StoredFields.takenNames(type)); // with those of the fields that yield a name
         List<InferredField> fields = new ArrayList<>(inference.fields(
                 added.shape, name -> Objects.requireNonNull(added.places.get(name)), List.of(), taken));
         for (InferredChild child : added.children) {
