@@ -42,11 +42,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchemaGrowth {
     private final Schema stored;
+    private final LongNumbers numbers;
     private final GuessOptions guesses;
     private final BiConsumer<InferenceNote, String> notes;
     private final SchemaDraft draft;
     private final Set<String> secrets;
     private final SharedFields shared;
+    private final YieldedNames yielded;
 
     private final Map<Descriptor, NewMembers> additions = new LinkedHashMap<>();
     private final Map<FieldDescriptor, FieldUse> uses = new LinkedHashMap<>();
@@ -72,13 +74,15 @@ final class SchemaGrowth {
         WiderTypes widening = WiderTypes.CELLS;
     }
 
-    SchemaGrowth(Schema stored, GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
+    SchemaGrowth(Schema stored, LongNumbers numbers, GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
         this.stored = stored;
+        this.numbers = numbers;
         this.guesses = guesses;
         this.notes = notes;
         this.draft = new SchemaDraft(stored);
         this.secrets = stored.secretFields();
         this.shared = new SharedFields(stored);
+        this.yielded = new YieldedNames(shared, draft);
     }
 
     /** Returns the stored files with all that some children need. */
@@ -91,6 +95,7 @@ final class SchemaGrowth {
         addFields();
         guesses.requireMatched();
         changeFields();
+        yielded.rename(field -> uses.containsKey(field) && uses.get(field).misfitPlace != null, notes);
         return draft.files();
     }
 
@@ -147,7 +152,7 @@ final class SchemaGrowth {
         if (!own.has(ValueTrait.FILE_NAME) && (FileForm.isName(key) || isUnstated)) {
             renameKey(key, nodes, path);
             renamesKeysFor(key.getContainingType(), key.getName(), nodes);
-            // A migration pairs fields by name, so only the next extension can add this one.
+            postpone(key.getName(), own, place);
             nodes.members().remove(key.getName());
         } else if (isUnstated && own.count() == 0) {
             draft.set(key, Options.fileName, true);
@@ -155,6 +160,17 @@ final class SchemaGrowth {
         } else if (isPlain(key.getFile()) && own.count() != (FileForm.isName(key) ? 0 : nodes.count())) {
             notes.accept(InferenceNote.OTHER_FORM, path + (FileForm.isName(key) ? " is left out" : " is added"));
         }
+    }
+
+    /**
+     * Infers a member whose name a stored field still has, for the findings and the options alone. A migration pairs fields by name, so
+     * only the next extension can add its field.
+     */
+    private void postpone(String name, DataShape member, DataPlace owner) {
+        DataShape object = new DataShape();
+        object.members().put(name, member);
+        List<InferredField> unused =
+                new SchemaInference(guesses, true, notes).fields(object, owner::member, List.of(), Set.of());
     }
 
     private void renameKey(FieldDescriptor key, DataShape nodes, String place) {
@@ -187,8 +203,19 @@ final class SchemaGrowth {
             DataPlace place = owner.member(name);
             guesses.overruleSecret(member, place);
             FieldDescriptor field = StoredFields.named(type, name, areColumns);
+            if (field != null
+                    && !areColumns
+                    && !name.equals(StoredFields.spelling(field))
+                    && canYieldName(field, node)) {
+                if (yielded.take(name, field, place.path())) {
+                    postpone(name, member, owner);
+                    return;
+                }
+                field = null;
+            }
             if (field == null) {
                 if (renamesKeysFor(type, name, shape)) {
+                    postpone(name, member, owner);
                     return;
                 }
                 NewMembers added = newMembers(shared.firstOwner(type, name, areColumns));
@@ -231,6 +258,18 @@ final class SchemaGrowth {
         });
     }
 
+    /** Returns whether a field can give up the name that its files do not use. Paths, rules and an owner's programs may rely on it. */
+    private boolean canYieldName(FieldDescriptor field, @Nullable PathDeclaration node) {
+        boolean isInPaths =
+                node != null && (node.keyFields().contains(field.getName()) || node.child(field.getName()) != null);
+        return isInferred()
+                && FileForm.hasPlainSpelling(field.getFile()) // without it, exports have the proto name
+                && !isInPaths
+                && !field.equals(FileForm.content(field.getContainingType()))
+                && shared.families().namesakes(field).stream()
+                        .noneMatch(each -> hasRules(each) || StoredFields.hasRule(each.getContainingType()));
+    }
+
     /** Records the demands of one place on a field, and returns whether its single values keep their type. */
     private boolean compareField(
             FieldDescriptor field, DataShape shape, DataPlace place, WiderTypes widening, boolean isSecret) {
@@ -238,6 +277,12 @@ final class SchemaGrowth {
         shared.alike(field).forEach(other -> uses.put(other, use));
         InferredType type = InferredType.of(field);
         acceptRepeatedOptions(field, shape, place);
+        if (!widening.of(field, shape).equals(type)
+                && numbers.nodeWith(shared.alike(field)).isPresent()) {
+            // The stored numbers count as they would in a first inference from all files.
+            List.of(shape, type.cardinality().itemsOf(shape))
+                    .forEach(each -> each.traits().addAll(Set.of(ValueTrait.BEYOND_DOUBLE, ValueTrait.BARE_LITERAL)));
+        }
         InferredType wider = widening.of(field, shape);
         if (!wider.equals(type)) {
             use.misfits.merge(shape);
@@ -307,6 +352,7 @@ final class SchemaGrowth {
     private List<InferredField> newFields(Descriptor type, SchemaInference inference) {
         NewMembers added = newMembers(type);
         Set<String> taken = shared.takenNames(type, added.shape.members().keySet());
+        taken.addAll(StoredFields.takenNames(type)); // with those of the fields that yield a name
         List<InferredField> fields = new ArrayList<>(inference.fields(
                 added.shape, name -> Objects.requireNonNull(added.places.get(name)), List.of(), taken));
         for (InferredChild child : added.children) {
@@ -362,6 +408,12 @@ final class SchemaGrowth {
             throw new CommandFault(place.path()
                     + " is not always a list, and a migration would unwrap the stored ones; correct the input, or give "
                     + field.getFile().getName() + " the option (revtree.plain_spelling)");
+        }
+        Optional<String> node = type.isFree() ? numbers.nodeWith(List.of(field)) : Optional.empty();
+        if (node.isPresent()) {
+            throw new CommandFault(
+                    place.path() + " needs free JSON, which cannot hold the long number that " + node.get()
+                            + " has there; migrate that number's field to a string first, correct the input, or import it into a new container");
         }
         draft.widen(field, type);
         if (becomesUnquoted(field, type, use.misfits)) {
