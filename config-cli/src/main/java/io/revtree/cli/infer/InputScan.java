@@ -301,7 +301,12 @@ final class InputScan {
                             + " has the column _path, so its rows can be of several types; give the path of their container, and leave that column out with --skip _path");
         }
         try {
-            InferredChild child = new TableShape(table).child(Path.of(file.name()), name);
+            TableShape shape = new TableShape(table);
+            InferredChild child = shape.child(Path.of(file.name()), name);
+            if (declared == null) {
+                shape.doubt(child.key())
+                        .ifPresent(text -> notes.accept(InferenceNote.TABLE, file.name() + ": " + text));
+            }
             if (references.isNeeded()) {
                 table.rows().forEach(row -> addReferences(child, cells(table, row)));
             }

@@ -58,6 +58,13 @@ final class LikelyKeys {
                 .orElse(List.of());
     }
 
+    /** Returns the last column of a key of several that is unique by itself, which makes the others doubtful. */
+    Optional<String> uniquePart(List<String> key) {
+        return key.stream()
+                .filter(column -> key.size() > 1 && isUnique(List.of(column)))
+                .reduce((earlier, later) -> later);
+    }
+
     /** Returns a first column that names a device and a second that names its part, even if one of them is unique so far. */
     private Optional<List<String>> partOfDevice(List<String> names) {
         return names.size() > 1 && IS_DEVICE.test(names.get(0)) && IS_PART.test(names.get(1))

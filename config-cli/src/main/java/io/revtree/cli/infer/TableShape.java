@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -140,5 +141,13 @@ final class TableShape {
                         .anyMatch(shape.member(name)::has));
         List<String> key = new LikelyKeys(table.rows(), filled).key();
         return new InferredChild(file, field, shape, true, key);
+    }
+
+    /** Returns the finding about the key of {@link #child} if one of its columns would do. */
+    Optional<String> doubt(List<String> key) {
+        return new LikelyKeys(table.rows(), filled)
+                .uniquePart(key)
+                .map(column -> column + " is unique by itself; if another column of the guessed key "
+                        + String.join(",", key) + " can change in a row, leave that out with --key");
     }
 }

@@ -3,8 +3,11 @@ package io.revtree.cli.infer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.cli.CommandLineRun;
 import io.revtree.service.table.CsvTable;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,5 +34,15 @@ class LikelyKeysTest {
         CsvTable table = CsvTable.read(rows.replace(' ', '\n').getBytes(UTF_8), "t.csv", null, heading -> false);
 
         assertThat(new TableShape(table).child(Path.of("t.csv"), "t").key()).containsExactly(key.split(",", -1));
+    }
+
+    @Test
+    void aColumnOfTheKeyThatIsUniqueByItselfIsNamed(@TempDir Path folder) {
+        CommandLineRun revtree = new CommandLineRun(folder);
+        Path doubtful = revtree.file("a.csv", "vrf,prefix\nred,a\nred,b\nblue,c");
+        Path needed = revtree.file("b.csv", "vrf,prefix\nred,a\nred,b\nblue,a");
+
+        assertThat(revtree.run("infer", doubtful.toString()).err()).contains("prefix is unique by itself");
+        assertThat(revtree.run("infer", needed.toString()).err()).doesNotContain("unique by itself");
     }
 }
