@@ -231,6 +231,29 @@ class FolderFormsTest {
     }
 
     @Test
+    void heirsAndLayersAreNeitherListsNorSeveralDocuments() {
+        shell.write("hosts/a.yaml", "port: 1\n");
+        shell.write("defaults.yaml", "port: 2\n");
+        shell.shell.adopt("hosts defaults.yaml --inherits Host=/defaults");
+
+        for (String text : new String[] {PROFILES, "- x\n"}) {
+            shell.write("hosts/b.yaml", text);
+            assertThat(shell.attempt("revtree import hosts /hosts --extend").err())
+                    .contains("only fields are inherited");
+        }
+    }
+
+    @Test
+    void theElementsOfListsWiden() {
+        adopt(Map.of("a.yaml", "- port: 1\n"));
+        shell.write("later/d/b.yaml", "- text\n");
+
+        shell.shell.extend("later/d");
+
+        assertThat(shell.nativeForm("/d/a") + shell.nativeForm("/d/b")).isEqualTo("- port: 1\n- text\n");
+    }
+
+    @Test
     void theAliasesOfAllDocumentsShareOneLimit() {
         String document =
                 "---\na: &a [1,1,1,1,1,1,1,1,1]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]\n"

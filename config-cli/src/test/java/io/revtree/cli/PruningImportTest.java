@@ -159,6 +159,16 @@ class PruningImportTest {
     }
 
     @Test
+    void aFileWithAMistypedEndingKeepsItsNode() {
+        revtree.file("in/hosts/c%2F1.ymal", "{}");
+
+        assertThat(succeed(revtree, "import", hosts, "/hosts", "--prune"))
+                .contains("a skipped entry has their name: /hosts/c%2F1;");
+
+        revtree.run("ls", "/hosts").prints("a", "c%2F1");
+    }
+
+    @Test
     void anEmptyDirectoryRemovesNodesOnlyWithAllowEmpty() {
         revtree.file("in/groups/.gitkeep", "");
         revtree.run("import", all + "/groups", "/groups", "--prune").fails(1, "has no .yaml", "--allow-empty");

@@ -49,7 +49,8 @@ enum InferenceNote {
             "keys whose type cannot change to fit the new values; correct these, or import all rows into a new container"),
     RENAMED_KEY("keys that a migration must rename, since a file uses their name for something else"),
     RENAMED_FIELD(
-            "names for which a migration must rename a stored field, whose files keep their spelling; field paths and drivers get its new name"),
+            "names for which a migration must rename a stored field, whose files keep their spelling; field paths and drivers get its new name."
+                    + " If a file means the stored field, give it that spelling instead"),
     RENAMED_LATER(
             "names for which a second migration must rename a stored field, since the first one changes its type"),
     MIGRATION("stored fields that need a migration"),

@@ -15,6 +15,7 @@ import io.revtree.cli.layers.SharedFields;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.bridge.TypeFamilies;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.shape.DataPlace;
 import io.revtree.service.shape.DataShape;
@@ -106,6 +107,7 @@ final class LayeredInference {
 
     private Result run(InheritOptions options, LayerReferences references) {
         Map<String, Set<String>> absentLayers = options.isGiven() ? declareInheritance(options, references) : Map.of();
+        children.forEach(this::refuseOtherForms);
         shareExistingFields(options.isGiven());
         addAndShareNewFields();
 
@@ -116,6 +118,21 @@ final class LayeredInference {
                 .filter(layer -> !layer.equals(type(child)))
                 .count()));
         return new Result(schema.files(), children, absentLayers);
+    }
+
+    /** Refuses heirs and layers whose files are lists or have several documents. */
+    private void refuseOtherForms(InferredChild child) {
+        PathDeclaration node = new ChildPaths(schema).find(child.name());
+        if (node != null
+                && (child.shape().hasWithin(ValueTrait.FILE_ITEMS)
+                        || child.shape().hasWithin(ValueTrait.NEXT_DOCUMENTS)
+                        || FileForm.items(node.type()) != null
+                        || FileForm.nextDocuments(node.type()) != null)
+                && new TypeFamilies(schema).includes(node.type())) {
+            throw new CommandFault(
+                    child.source()
+                            + " has files that are lists or have several documents, but only fields are inherited; put a list below a name, and each document into a file");
+        }
     }
 
     /**

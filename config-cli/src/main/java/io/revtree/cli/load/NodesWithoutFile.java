@@ -10,7 +10,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.text.InputFindings;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,23 +28,26 @@ final class NodesWithoutFile {
     private final NodeLookup state;
     private final InputFindings findings;
 
-    /** The keys for which each container's directory has a skipped entry. */
-    private final Map<ConfigPath, Set<String>> containers = new LinkedHashMap<>();
+    private final List<ConfigPath> containers = new ArrayList<>();
+
+    /** The nodes for which their directory has a skipped entry. */
+    private final Set<ConfigPath> skipped = new HashSet<>();
 
     NodesWithoutFile(NodeLookup state, InputFindings findings) {
         this.state = state;
         this.findings = findings;
     }
 
-    /** Adds an imported container. A skipped entry, such as a subdirectory with the files of descendants, counts as its node's file. */
-    void addContainer(ConfigPath container, List<Path> skipped) {
+    /** Adds an imported container. A skipped entry, such as a subdirectory or a file with a mistyped ending, keeps its node. */
+    void addContainer(ConfigPath container, List<Path> skippedEntries) {
         PathDeclaration declared = PathDeclaration.of(state.schema(), container);
-        containers.put(
-                container,
-                skipped.stream()
-                        .map(entry -> declared.canonicalKey(String.valueOf(entry.getFileName())))
-                        .filter(Objects::nonNull)
-                        .collect(Collectors.toSet()));
+        containers.add(container);
+        skippedEntries.stream()
+                .map(entry -> String.valueOf(entry.getFileName()))
+                .flatMap(name -> Stream.of(name, name.replaceFirst("\\.\\w+$", "")))
+                .map(declared::canonicalKey)
+                .filter(Objects::nonNull)
+                .forEach(key -> skipped.add(container.with(key)));
     }
 
     /**
@@ -60,7 +63,12 @@ final class NodesWithoutFile {
                     "nodes without a file stay: %s; --prune removes those to which nothing refers");
             return puts;
         }
-        List<ConfigPath> nodes = first(Integer.MAX_VALUE, imported);
+        Map<Boolean, List<ConfigPath>> bySkipped =
+                first(Integer.MAX_VALUE, imported).stream().collect(Collectors.partitioningBy(skipped::contains));
+        advise(
+                bySkipped.getOrDefault(true, List.of()),
+                "nodes without a file stay, since a skipped entry has their name: %s; rename or remove that entry");
+        List<ConfigPath> nodes = bySkipped.getOrDefault(false, List.of());
         Set<ConfigPath> referred = ReferredNodes.among(nodes, state, puts, imported);
         advise(
                 nodes.stream().filter(referred::contains).toList(),
@@ -78,11 +86,10 @@ final class NodesWithoutFile {
     /** Stops at the limit, so a few files in a large container cost a few keys. */
     private List<ConfigPath> first(int limit, Set<ConfigPath> imported) {
         List<ConfigPath> nodes = new ArrayList<>();
-        containers.forEach((container, skipped) -> {
+        containers.forEach(container -> {
             if (nodes.size() < limit && state.exists(container.toString())) {
                 try (Stream<String> keys = state.keys(container.toString())) {
-                    keys.filter(key -> !skipped.contains(key))
-                            .map(container::with)
+                    keys.map(container::with)
                             .filter(node -> !imported.contains(node))
                             .limit(limit - nodes.size())
                             .forEachOrdered(nodes::add);

@@ -18,7 +18,7 @@ public enum AdviceCode {
     EMPTIES_NODE("The input has nothing but the key for a node that has values."),
     KEEPS_DRIFT("The tree still differs from the folder afterwards."),
     KEEPS_NODES("An imported container keeps nodes for which the directory has no file."),
-    ALTERS_VALUE("A value is stored with another type or spelling than its file has."),
+    ALTERS_VALUE("A value is stored with another name, type or spelling than its file has."),
     IGNORES_INPUT("A file, a row or a cell of the input is skipped."),
     MISREADS_TABLE("The encoding of a table is guessed, or a row has too many cells."),
     NULL_AS_TEXT("A text field gets the word \"null\" instead of being cleared."),

@@ -33,9 +33,9 @@ final class StoredProposals {
             AdviceCode.PLAIN_HISTORY,
             AdviceCode.MIGRATION_STEP);
 
-    /** The advice that only the request shows, and whose texts name nodes outside the change, such as layers and their values. */
+    /** The advice that only the request shows, and whose texts can name nodes outside the change: layers and their values, or files. */
     private static final Set<AdviceCode> OF_OTHER_NODES =
-            Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED, AdviceCode.KEEPS_NODES);
+            Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED, AdviceCode.KEEPS_NODES, AdviceCode.ALTERS_VALUE);
 
     private StoredProposals() {}
 
