@@ -21,7 +21,7 @@ class GuessOptionsTest {
                 revtree.file("t.csv", "Name,Serial No.,Load\na,x,0.5\nb,y,1").toString();
         revtree.file("d/a.yaml", """
                 site: {faro: {otp: a}, porto: {mtu: 1}}
-                env: {TOKEN: none, TZ: UTC}
+                env: {TOKEN: unset, TZ: UTC}
                 users: [{name: a, login: a, shell: sh}, {name: b, login: b, shell: sh}]
                 free: {}
                 up: true

@@ -96,21 +96,15 @@ public final class GuessOptions {
     void overruleSecret(DataShape field, DataPlace place) {
         fieldPlaces.add(place.path());
         if (plain.contains(place.path())) {
-            within(field).forEach(shape -> shape.traits().remove(ValueTrait.SECRET));
+            field.within().forEach(shape -> shape.traits().remove(ValueTrait.SECRET));
         } else if (namesSecret(place)) {
             if (field.isOnly(ValueTrait.BOOL)) {
                 throw new UsageFault(place.path() + " has only bools, which cannot be sealed; leave out " + SECRET);
             }
-            within(field)
+            field.within()
                     .filter(shape -> !shape.isOnly(ValueTrait.BOOL))
                     .forEach(shape -> shape.traits().add(ValueTrait.SECRET));
         }
-    }
-
-    private static Stream<DataShape> within(DataShape shape) {
-        return Stream.concat(
-                Stream.of(shape),
-                Stream.concat(shape.members().values().stream(), shape.items()).flatMap(GuessOptions::within));
     }
 
     /** Returns whether {@code --secret} names a place. */

@@ -19,6 +19,7 @@ import io.revtree.service.folder.Manifest;
 import io.revtree.service.shape.DataPlace;
 import io.revtree.service.shape.DataShape;
 import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueOrigin;
 import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
@@ -157,7 +158,7 @@ final class InputScan {
         DataShape shape = new DataShape();
         AtomicBoolean hasOtherName = new AtomicBoolean();
         reader.readChildren(files, file -> {
-            add(file.members(), file.text(), declared, shape);
+            add(file.members(), new ValueOrigin(file.file().toString(), file.text()), declared, shape);
             references.add(name, file.key(1), file.members());
             JsonElement own = file.members().get(key);
             if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
@@ -192,11 +193,11 @@ final class InputScan {
     }
 
     /** Adds a document to a shape as an import would read it. */
-    private void add(JsonObject members, JsonSource text, @Nullable PathDeclaration declared, DataShape shape) {
+    private void add(JsonObject members, ValueOrigin origin, @Nullable PathDeclaration declared, DataShape shape) {
         FieldDescriptor content = declared == null ? null : FileForm.content(declared.type());
         boolean wasMap = shape.entries() != null;
         (content != null && MapFile.isMap(members, content) ? shape.member(content.getName()) : shape)
-                .add(members, text);
+                .add(members, origin);
         if (declared != null && !wasMap && shape.entries() != null) {
             throw new InputException(
                     "its top-level names cannot be fields of "
@@ -243,12 +244,14 @@ final class InputScan {
     private InferredChild document(Path file, JsonSource text, JsonElement value, String name) {
         PathDeclaration declared = stored.find(name);
         DataShape shape = new DataShape();
+        ValueOrigin origin = new ValueOrigin(file.toString(), text);
+        int index = 0;
         for (JsonElement node : value instanceof JsonArray list ? list : List.of(value)) {
             if (!(node instanceof JsonObject members)) {
                 throw new InputException(
                         "it is neither a node nor a list of nodes; put the content below a name such as items");
             }
-            add(members, text, declared, shape);
+            add(members, value.isJsonArray() ? origin.element(index++) : origin, declared, shape);
         }
         if (declared != null) {
             return new InferredChild(file, name, shape, declared.isContainer(), declared.keyFields());

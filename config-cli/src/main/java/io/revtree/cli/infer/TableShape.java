@@ -3,10 +3,13 @@ package io.revtree.cli.infer;
 import com.google.gson.JsonPrimitive;
 import io.revtree.service.shape.DataPlace;
 import io.revtree.service.shape.DataShape;
+import io.revtree.service.shape.Evidence;
 import io.revtree.service.shape.LikelySecrets;
+import io.revtree.service.shape.SecretTexts;
 import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
+import io.revtree.service.table.CsvTable.Row;
 import io.revtree.service.text.InputException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -19,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The shape and the key of the rows of a table. Cells have no types, so a column is a text unless all its cells look alike. */
+/** The shape and the key of the rows of a table. Cells have no types, so a column is a text unless all its cells look alike. Used once. */
 final class TableShape {
     private static final Pattern YEAR = Pattern.compile("(19|20)\\d\\d");
     private static final Pattern NUMBER_OR_ADDRESS = Pattern.compile("\\d[\\d.:/]*");
@@ -39,6 +42,9 @@ final class TableShape {
 
     TableShape(CsvTable table) {
         this.table = table;
+    }
+
+    private void addColumns(String file) {
         List<String> headings =
                 table.header().cells().stream().map(Cells::unguarded).toList();
         if (headings.size() > DataShape.NAMES_MAX) {
@@ -61,7 +67,7 @@ final class TableShape {
                 throw new InputException("columns " + (headings.indexOf(heading) + 1) + " and " + (i + 1)
                         + " have the same heading; rename one");
             }
-            addColumn(i, members(heading, folded));
+            addColumn(i, members(heading, folded), file);
         }
     }
 
@@ -96,7 +102,7 @@ final class TableShape {
         return isPath ? List.of(heading.split("\\.", -1)) : List.of(heading);
     }
 
-    private void addColumn(int position, List<String> names) {
+    private void addColumn(int position, List<String> names, String file) {
         DataShape column = shape;
         for (String name : names) {
             column.traits().addAll(Set.of(ValueTrait.OBJECT, ValueTrait.TEXT_NAMES, ValueTrait.COLUMNS));
@@ -107,16 +113,21 @@ final class TableShape {
         boolean isNumber = cells.stream().allMatch(INTEGER.asMatchPredicate())
                 || cells.stream().allMatch(DECIMAL.asMatchPredicate());
         if (cells.isEmpty()) {
-            column.traits().add(ValueTrait.TEXT);
+            column.addScalar(new JsonPrimitive(""), file, trait -> evidence(file, table.header(), position));
         } else if (cells.stream().allMatch(cell -> cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false"))) {
             column.traits().add(ValueTrait.BOOL);
             if (!Set.of("true", "false").containsAll(cells)) {
                 column.traits().add(ValueTrait.BOOL_WORD);
             }
         } else {
-            for (String cell : cells) {
-                ValueTrait.collect(
-                        isNumber ? new JsonPrimitive(new BigDecimal(cell)) : new JsonPrimitive(cell), column.traits());
+            for (Row row : table.rows()) {
+                String cell = row.cell(position);
+                if (!cell.isEmpty()) {
+                    column.addScalar(
+                            isNumber ? new JsonPrimitive(new BigDecimal(cell)) : new JsonPrimitive(cell),
+                            file,
+                            trait -> evidence(file, row, position));
+                }
             }
         }
         column.traits().add(ValueTrait.CERTAIN_TEXT); // quotes mean nothing in a table
@@ -126,13 +137,28 @@ final class TableShape {
         }
     }
 
+    private Evidence evidence(String file, Row row, int position) {
+        return new Evidence(table.header().cell(position), file, "row " + row.number());
+    }
+
+    /** Marks the values of a table of settings, which has the names of its secrets in its first column. */
+    private void markSettings(String file, String heading, DataShape column) {
+        int position =
+                table.header().cells().stream().map(Cells::unguarded).toList().indexOf(heading);
+        for (Row row : table.rows()) {
+            if (position >= 0 && SecretTexts.isSecretVariable(row.cell(0), row.cell(position))) {
+                column.markSecret(row.cell(position), trait -> evidence(file, row, position));
+            }
+        }
+    }
+
     /** Returns the table as a container of the root. */
     InferredChild child(Path file, String field) {
+        addColumns(file.toString());
         LikelySecrets.mark(shape, DataPlace.ofNodes(field, true));
-        // A table of settings has the names of its secrets in its first column.
         shape.members().forEach((name, column) -> {
-            if (name.equalsIgnoreCase("value") && cells(0).stream().anyMatch(LikelySecrets::isSecretName)) {
-                column.traits().add(ValueTrait.SECRET);
+            if (name.equalsIgnoreCase("value")) {
+                markSettings(file.toString(), name, column);
             }
         });
         filled.keySet()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.service.shape.DataPlace;
 import io.revtree.service.shape.DataShape;
 import io.revtree.service.shape.LikelySecrets;
+import io.revtree.service.shape.ValueOrigin;
 import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.yaml.YamlText;
@@ -21,7 +22,7 @@ class GuessesTest {
     private static DataShape shape(String yaml) {
         YamlText text = new YamlText(yaml);
         DataShape shape = new DataShape();
-        shape.add(text.parse(), text);
+        shape.add(text.parse(), new ValueOrigin("d/a.yaml", text));
         LikelySecrets.mark(shape, TOP);
         return shape;
     }
@@ -48,7 +49,7 @@ class GuessesTest {
                 webhook_url: https://chat.example/x
                 routing_key: s3
                 service_key: s4
-                wireless_key: file:/root/wifi
+                wireless_key: s5
                 wg: {keys: {private: s5}}
                 wg: {keys: {shared: s6}}
                 ntp-key: {key-value: s7}

@@ -5,20 +5,25 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.InvalidJsonException;
-import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.text.InputException;
 import io.revtree.service.yaml.YamlText;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The summary of all values at one place of the documents. It keeps names and traits, but no values. Not thread-safe. */
+/** The summary of all values at one place of the documents. It keeps names, traits and their evidence, but no values. Not thread-safe. */
 public final class DataShape {
     /** The most fields of a message. An object with more names is a map, and its names are not kept. */
     public static final int NAMES_MAX = 2_000;
@@ -30,12 +35,30 @@ public final class DataShape {
     private static final Pattern SINGLE_COLON = Pattern.compile("(?<!:):(?!:)");
     private static final Set<ValueTrait> KINDS = EnumSet.range(ValueTrait.OBJECT, ValueTrait.AMBIGUOUS);
 
+    /** The traits of scalars whose first occurrence may become the evidence of a secret. */
+    private static final Set<ValueTrait> EVIDENT = EnumSet.of(
+            ValueTrait.TEXT,
+            ValueTrait.NUMBER,
+            ValueTrait.NULL,
+            ValueTrait.MODE,
+            ValueTrait.WORDS,
+            ValueTrait.OPAQUE,
+            ValueTrait.RANDOM,
+            ValueTrait.SECRET);
+
     private final Set<ValueTrait> traits = EnumSet.noneOf(ValueTrait.class);
     private final Map<String, DataShape> members = new LinkedHashMap<>();
     private @Nullable DataShape elements;
     private @Nullable DataShape entries;
     private @Nullable Set<String> uniqueMembers;
     private long count;
+
+    private final Map<ValueTrait, Evidence> evidence = new HashMap<>();
+
+    /** The number of scalars that are neither null nor empty, and their files. A merge can repeat a file. */
+    private long filled;
+
+    private final List<String> files = new ArrayList<>();
 
     /** Returns the traits of the values, which the caller may change. */
     public Set<ValueTrait> traits() {
@@ -71,48 +94,115 @@ public final class DataShape {
         count = number;
     }
 
-    /** Adds a whole document. */
-    public void add(JsonElement value, JsonSource source) {
-        add(value, new Document(source, LikelySecrets.aliasedIn(value)), 0);
+    /** Returns the first value with a trait; none for the nodes of a tree, and for a mark that the user has given. */
+    public Optional<Evidence> evidence(ValueTrait trait) {
+        return Optional.ofNullable(evidence.get(trait));
     }
 
-    /** A document, with the secrets that it has in several places. */
-    private record Document(JsonSource text, Set<JsonElement> aliasedSecrets) {}
+    /** Returns the number of scalars here and further inside that are neither null nor empty. */
+    public long filledWithin() {
+        return within().mapToLong(shape -> shape.filled).sum();
+    }
 
-    private void add(JsonElement value, Document source, int depth) {
+    /** Returns the number of files that have {@linkplain #filledWithin such scalars}. */
+    public long filesWithin() {
+        return within().flatMap(shape -> shape.files.stream()).distinct().count();
+    }
+
+    /** Adds a whole document. */
+    public void add(JsonElement value, ValueOrigin origin) {
+        add(value, origin, LikelySecrets.aliasedIn(value), 0);
+    }
+
+    private void add(JsonElement value, ValueOrigin origin, Set<JsonElement> aliasedSecrets, int depth) {
         if (depth > DEPTH_MAX) {
             throw new InputException(
                     "it nests deeper than " + DEPTH_MAX + " levels; flatten it, or write its schema by hand");
         }
         count++;
         if (value instanceof JsonObject object) {
-            addObject(object, source, depth);
+            addObject(object, origin, aliasedSecrets, depth);
         } else if (value instanceof JsonArray list) {
-            traits.add(ValueTrait.LIST);
-            list.forEach(element -> listElements().add(element, source, depth + 1));
-            if (list.isEmpty()) {
-                traits.add(ValueTrait.EMPTY);
-            } else {
-                keepUnique(list.get(0) instanceof JsonObject first ? first.keySet() : Set.of())
-                        .removeIf(name -> !isUnique(name, list));
-            }
+            addList(list, origin, aliasedSecrets, depth);
         } else {
-            ValueTrait.collect(value, traits);
-            if (source.aliasedSecrets.contains(value)) {
-                traits.add(ValueTrait.SECRET);
+            addScalar(value, origin.file, origin::evidence);
+            if (aliasedSecrets.contains(value)) {
+                markSecret(value.getAsString(), origin::evidence);
             }
         }
     }
 
-    private void addObject(JsonObject object, Document source, int depth) {
+    /** Adds the traits of a scalar or a null, without changing the {@link #count}. The function is asked only for a new trait. */
+    public void addScalar(JsonElement value, String file, Function<ValueTrait, Evidence> origin) {
+        // Without these two traits, the set tells whether this very value is null, or the first literal secret.
+        boolean wasNull = traits.remove(ValueTrait.NULL);
+        boolean wasMarked = !evidence.containsKey(ValueTrait.SECRET) && traits.remove(ValueTrait.SECRET);
+        int known = traits.size();
+        ValueTrait.collect(value, traits);
+        if (!has(ValueTrait.NULL) && !value.getAsString().isEmpty()) {
+            filled++;
+            if (files.isEmpty() || !files.get(files.size() - 1).equals(file)) {
+                files.add(file);
+            }
+        }
+        if (traits.size() > known) {
+            EVIDENT.stream().filter(this::has).forEach(trait -> evidence.computeIfAbsent(trait, origin));
+        }
+        if (wasNull) {
+            traits.add(ValueTrait.NULL);
+        }
+        if (wasMarked) {
+            traits.add(ValueTrait.SECRET);
+        }
+    }
+
+    /** Marks this place because of a value, which may be empty. */
+    public void markSecret(String value, Function<ValueTrait, Evidence> origin) {
+        mark(value.isEmpty() ? ValueTrait.BLANK_SECRET : ValueTrait.SECRET, origin);
+    }
+
+    /** Marks this place for a reason, which is {@link ValueTrait#SECRET} or {@link ValueTrait#BLANK_SECRET}. */
+    void mark(ValueTrait reason, Function<ValueTrait, @Nullable Evidence> origin) {
+        traits.add(ValueTrait.SECRET);
+        evidence.computeIfAbsent(reason, origin);
+    }
+
+    private void addList(JsonArray list, ValueOrigin origin, Set<JsonElement> aliasedSecrets, int depth) {
+        traits.add(ValueTrait.LIST);
+        for (int i = 0; i < list.size(); i++) {
+            ValueOrigin element = origin.element(i);
+            listElements().add(list.get(i), element, aliasedSecrets, depth + 1);
+            if (i > 0
+                    && list.get(i - 1) instanceof JsonPrimitive option
+                    && list.get(i) instanceof JsonPrimitive value
+                    && SecretTexts.isSecretArgument(option.getAsString(), value.getAsString())) {
+                listElements().markSecret(value.getAsString(), element::evidence);
+            }
+        }
+        if (list.isEmpty()) {
+            addEmpty(origin);
+        } else {
+            keepUnique(list.get(0) instanceof JsonObject first ? first.keySet() : Set.of())
+                    .removeIf(name -> !isUnique(name, list));
+        }
+    }
+
+    private void addEmpty(ValueOrigin origin) {
+        traits.add(ValueTrait.EMPTY);
+        evidence.computeIfAbsent(ValueTrait.EMPTY, origin::evidence);
+    }
+
+    private void addObject(JsonObject object, ValueOrigin origin, Set<JsonElement> aliasedSecrets, int depth) {
         traits.add(ValueTrait.OBJECT);
         if (object.isEmpty()) {
-            traits.add(ValueTrait.EMPTY);
+            addEmpty(origin);
         }
+        Function<String, @Nullable String> scalars =
+                name -> object.get(name) instanceof JsonPrimitive scalar ? scalar.getAsString() : null;
         object.asMap().forEach((name, value) -> {
             if (!has(ValueTrait.TEXT_NAMES)
                     && !(INTEGER_NAME.matcher(name).matches()
-                            && source.text
+                            && origin.text
                                     .key(object, name)
                                     .getAsJsonPrimitive()
                                     .isNumber())) {
@@ -123,20 +213,46 @@ public final class DataShape {
             }
             // YAML reads {password:x} as a name without a value, which must not be printed.
             boolean mayHoldValue = value.isJsonNull()
-                    && source.text instanceof YamlText
+                    && origin.text instanceof YamlText
                     && SINGLE_COLON.matcher(name).find();
             if (mayHoldValue && depth == 0) {
                 throw new InvalidJsonException(
-                        source.text.positionOf("$." + name),
+                        origin.text.positionOf("$." + name),
                         "a name with a colon has no value; put a space after that colon, or write ~ as the value");
             }
             if (mayHoldValue || !InferredNames.canBeJsonName(name)) {
                 becomeMap();
             }
-            member(name).add(value, source, depth + 1);
+            addMember(name, scalars, shape -> shape.add(value, origin.member(name), aliasedSecrets, depth + 1));
         });
-        LikelySecrets.markByContent(
-                this, name -> object.get(name) instanceof JsonPrimitive scalar ? scalar.getAsString() : null);
+        LikelySecrets.findByContent(
+                this, scalars, (name, value) -> member(name).markSecret(value, origin.member(name)::evidence));
+    }
+
+    /**
+     * Lets an action add the value of a member. A map forgets its names, and {@code data} is secret only beside {@code kind: Secret}. So
+     * these values are judged by themselves, before they mix with others.
+     *
+     * @param scalars returns a scalar member of the same object as a text; null for other names
+     */
+    void addMember(String name, Function<String, @Nullable String> scalars, Consumer<DataShape> action) {
+        DataShape all = member(name);
+        boolean isSecretData = name.equals("data") && "Secret".equals(scalars.apply("kind"));
+        DataShape values = isSecretData ? all.entries : all;
+        if (has(ValueTrait.JUDGED)
+                || (values != null && values.evidence.containsKey(ValueTrait.SECRET))
+                || !(isSecretData || (entries != null && LikelySecrets.isSecretName(name)))) {
+            action.accept(all);
+            return;
+        }
+        DataShape own = new DataShape();
+        action.accept(own);
+        if (!isSecretData) {
+            LikelySecrets.markEntry(name, own);
+        } else if (!own.members.isEmpty() || own.entries != null) {
+            LikelySecrets.markScalars(name, own.becomeMap());
+        }
+        all.merge(own);
     }
 
     private static boolean isUnique(String name, JsonArray list) {
@@ -168,18 +284,14 @@ public final class DataShape {
         if (entries == null && (members.size() < NAMES_MAX || members.containsKey(name))) {
             return members.computeIfAbsent(name, unused -> new DataShape());
         }
-        DataShape all = becomeMap();
-        if (!has(ValueTrait.JUDGED) && LikelySecrets.isSecretName(name)) {
-            all.traits.add(ValueTrait.SECRET);
-        }
-        return all;
+        return becomeMap();
     }
 
     /** Merges all members into one shape, and returns it. */
     public DataShape becomeMap() {
         if (entries == null) {
             entries = new DataShape();
-            members.forEach((name, shape) -> member(name).merge(shape));
+            members.forEach(this::mergeMember);
             members.clear();
         }
         return entries;
@@ -189,7 +301,10 @@ public final class DataShape {
     public void merge(DataShape other) {
         count += other.count;
         traits.addAll(other.traits);
-        other.members.forEach((name, shape) -> member(name).merge(shape));
+        other.evidence.forEach(evidence::putIfAbsent);
+        filled += other.filled;
+        files.addAll(other.files);
+        other.members.forEach(this::mergeMember);
         if (other.entries != null) {
             becomeMap().merge(other.entries);
         }
@@ -199,6 +314,10 @@ public final class DataShape {
         if (other.uniqueMembers != null) {
             keepUnique(other.uniqueMembers);
         }
+    }
+
+    private void mergeMember(String name, DataShape other) {
+        addMember(name, unused -> null, shape -> shape.merge(other));
     }
 
     /** Returns the shape of nodes whose only field holds these objects as a map. */
@@ -220,6 +339,13 @@ public final class DataShape {
     public boolean hasWithin(ValueTrait trait) {
         return has(trait)
                 || Stream.concat(members.values().stream(), items()).anyMatch(inner -> inner.hasWithin(trait));
+    }
+
+    /** Returns this shape, and all further inside. */
+    public Stream<DataShape> within() {
+        return Stream.concat(
+                Stream.of(this),
+                Stream.concat(members.values().stream(), items()).flatMap(DataShape::within));
     }
 
     /** Returns the shapes of list elements and map values. */
@@ -266,7 +392,7 @@ public final class DataShape {
         return has(ValueTrait.TEXT)
                 && has(ValueTrait.BOOL_WORD)
                 && !has(ValueTrait.BOOL_LITERAL)
-                && !has(ValueTrait.PUBLIC);
+                && !has(ValueTrait.PLACEHOLDER);
     }
 
     /** Returns whether a double, or free JSON, would write a number here or further inside otherwise. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +99,15 @@ public final class LikelySecretSearch {
             walkMessage(message, shape, texts);
         } else if (value instanceof List<?> list) {
             shape.traits().add(ValueTrait.LIST);
-            list.forEach(element -> walk(element, shape.listElements(), texts));
+            String before = null;
+            for (Object element : list) {
+                walk(element, shape.listElements(), texts);
+                String text = textOf(element);
+                if (before != null && text != null && SecretTexts.isSecretArgument(before, text)) {
+                    shape.listElements().traits().add(ValueTrait.SECRET);
+                }
+                before = text;
+            }
         } else if (value instanceof String text && !text.isEmpty()) {
             texts.accept(shape, text);
         }
@@ -111,29 +120,39 @@ public final class LikelySecretSearch {
 
     private void walkMessage(Message message, DataShape shape, BiConsumer<DataShape, String> texts) {
         Searched type = searched.computeIfAbsent(message.getDescriptorForType(), this::searched);
+        Function<String, @Nullable String> scalars = name -> type.fields().stream()
+                .filter(field -> field.getName().equals(name) && !field.isRepeated() && message.hasField(field))
+                .findFirst()
+                .map(field -> textOf(message.getField(field)))
+                .orElse(null);
         for (FieldDescriptor field : type.fields()) {
             if (field.isRepeated() ? message.getRepeatedFieldCount(field) == 0 : !message.hasField(field)) {
                 continue;
             }
-            // The fields of free JSON and of wrappers have no place of their own.
-            DataShape place = type.hasNames() ? shape.member(field.getName()) : shape;
-            if (field.isMapField()) {
-                walkMembers(entries(field, (List<?>) message.getField(field)), place, texts);
-            } else {
-                walk(message.getField(field), place, texts);
+            if (type.hasNames()) {
+                shape.addMember(field.getName(), scalars, place -> walkField(message, field, place, texts));
+            } else { // the fields of free JSON and of wrappers have no place of their own
+                walkField(message, field, shape, texts);
             }
         }
         if (type.hasNames()) {
-            shape.traits().add(ValueTrait.OBJECT);
-            LikelySecrets.markByContent(
-                    shape,
-                    name -> type.fields().stream()
-                            .filter(field ->
-                                    field.getName().equals(name) && !field.isRepeated() && message.hasField(field))
-                            .findFirst()
-                            .map(field -> textOf(message.getField(field)))
-                            .orElse(null));
+            endObject(shape, scalars);
         }
+    }
+
+    private void walkField(
+            Message message, FieldDescriptor field, DataShape shape, BiConsumer<DataShape, String> texts) {
+        if (field.isMapField()) {
+            walkMembers(entries(field, (List<?>) message.getField(field)), shape, texts);
+        } else {
+            walk(message.getField(field), shape, texts);
+        }
+    }
+
+    private static void endObject(DataShape shape, Function<String, @Nullable String> scalars) {
+        shape.traits().add(ValueTrait.OBJECT);
+        LikelySecrets.findByContent(
+                shape, scalars, (name, value) -> shape.member(name).traits().add(ValueTrait.SECRET));
     }
 
     private Searched searched(Descriptor type) {
@@ -160,9 +179,9 @@ public final class LikelySecretSearch {
     }
 
     private void walkMembers(Map<String, Object> members, DataShape shape, BiConsumer<DataShape, String> texts) {
-        shape.traits().add(ValueTrait.OBJECT);
-        members.forEach((name, value) -> walk(value, shape.member(name), texts));
-        LikelySecrets.markByContent(shape, name -> textOf(members.get(name)));
+        Function<String, @Nullable String> scalars = name -> textOf(members.get(name));
+        members.forEach((name, value) -> shape.addMember(name, scalars, place -> walk(value, place, texts)));
+        endObject(shape, scalars);
     }
 
     private static @Nullable String textOf(@Nullable Object value) {

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +33,7 @@ public final class LikelySecrets {
                     + "|web_?hook_ur[il]|slack_(api_)?url|key_(string|value)|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)"
                     + "s?(_(hash|encrypted|value|data|base|base64|pem|prod|production|stage|staging|dev|test|admin|root|old|new|ro|rw|primary|secondary))?_?\\d*$");
 
-    /** A part of each name of a secret, which is much quicker to look for. */
+    /** A part of the name of each secret, or of a name above it, which is much quicker to look for. */
     private static final List<String> STEMS = List.of(
             "pass",
             "secret",
@@ -44,7 +46,9 @@ public final class LikelySecrets {
             "key",
             "hook",
             "slack",
-            "community",
+            "communit",
+            "stringdata",
+            "string_data",
             "cookie",
             "bearer");
 
@@ -73,6 +77,9 @@ public final class LikelySecrets {
 
     private static final Set<String> BESIDE_PLAIN_KEY = Set.of("value", "values", "operator", "effect", "path");
 
+    /** Names under which a {@link ValueTrait#MODE} is a setting, as in {@code id-token: write} and {@code secrets: inherit}. */
+    private static final Pattern HAS_MODES = Pattern.compile("(?i)(tokens?|secrets|credentials)$");
+
     private static final List<String> VALUE_NAMES = List.of("value", "data", "default");
 
     private LikelySecrets() {}
@@ -87,20 +94,38 @@ public final class LikelySecrets {
     }
 
     public static boolean isSecretName(String name) {
-        if (STEMS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::contains)) {
+        if (!hasStem(name)) {
             return false;
         }
         String snake = InferredNames.snake(name);
         return SECRET.matcher(snake).find() && !REFERENCE.matcher(snake).find();
     }
 
+    static boolean hasStem(String name) {
+        return STEMS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::contains);
+    }
+
+    /** Returns the kinds of values that are secrets under the name of one, the most telling first. A number of tokens is a count. */
+    static List<ValueTrait> literalsUnder(String name) {
+        List<ValueTrait> kinds = new ArrayList<>(List.of(ValueTrait.RANDOM, ValueTrait.OPAQUE, ValueTrait.WORDS));
+        if (!name.toLowerCase(Locale.ROOT).endsWith("tokens")) {
+            kinds.add(ValueTrait.NUMBER);
+        }
+        if (!HAS_MODES.matcher(name).find()) {
+            kinds.add(ValueTrait.MODE);
+        }
+        return kinds;
+    }
+
     /**
-     * Marks the members that the content of one object shows to be secrets, as in <code>{name: DB_PASSWORD, value: …}</code>.
+     * Finds the members that the content of one object shows to be secrets, as in <code>{name: DB_PASSWORD, value: …}</code>.
      *
      * @param shape the shape to which the object was added
      * @param scalars returns a scalar member of the object as a text; null for other names
+     * @param found takes the name and the value of each such member
      */
-    public static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
+    static void findByContent(
+            DataShape shape, Function<String, @Nullable String> scalars, BiConsumer<String, String> found) {
         for (String member : VALUE_NAMES) {
             String value =
                     shape.entries() != null || shape.members().containsKey(member) ? scalars.apply(member) : null;
@@ -108,12 +133,8 @@ public final class LikelySecrets {
                     && Stream.of("name", "key")
                             .map(scalars)
                             .anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
-                shape.member(member).traits().add(ValueTrait.SECRET);
+                found.accept(member, value);
             }
-        }
-        DataShape data = shape.members().get("data");
-        if (data != null && "Secret".equals(scalars.apply("kind"))) {
-            markScalars(data.becomeMap());
         }
     }
 
@@ -123,8 +144,9 @@ public final class LikelySecrets {
         shape.members().forEach((name, member) -> {
             DataPlace inner = place.member(name);
             if ((isSecretName(name) || isSecretIn(shape, place, inner.name(), member))
-                    && !namesSecrets(inner.name(), member)) {
-                markScalars(member);
+                    && !namesSecrets(inner.name(), member)
+                    && !(name.equals("secretKey") && shape.members().containsKey("remoteRef"))) {
+                markScalars(name, member);
             }
             mark(member, inner);
         });
@@ -135,38 +157,73 @@ public final class LikelySecrets {
     private static boolean namesSecrets(String name, DataShape member) {
         DataShape values = Objects.requireNonNullElse(member.elements(), member);
         return !values.has(ValueTrait.OPAQUE)
-                && !hasNumbers(values)
+                && !values.has(ValueTrait.NUMBER)
                 && ((name.equals("secrets") && member.has(ValueTrait.LIST))
                         || NAMED_SECRET.matcher(name).find());
     }
 
-    private static void markScalars(DataShape shape) {
-        boolean isPublic =
-                shape.has(ValueTrait.PUBLIC) && !shape.has(ValueTrait.WORDS) && !shape.has(ValueTrait.OPAQUE);
-        if (shape.kinds().isEmpty() || (shape.has(ValueTrait.TEXT) && !isPublic) || hasNumbers(shape)) {
-            shape.traits().add(ValueTrait.SECRET);
-        } else if (isPublic) {
-            shape.traits().add(ValueTrait.SPARED);
+    /** Marks the scalars under the name of a secret, unless all are references or settings. */
+    static void markScalars(String name, DataShape shape) {
+        if (!markLiteral(name, shape, shape)) {
+            if (shape.has(ValueTrait.PUBLIC)) {
+                shape.traits().add(ValueTrait.SPARED);
+            } else if (shape.hasAtMost(ValueTrait.TEXT)
+                    && !shape.has(ValueTrait.SWITCH)
+                    && !shape.has(ValueTrait.MODE)) {
+                shape.mark(
+                        ValueTrait.BLANK_SECRET,
+                        unused -> shape.evidence(ValueTrait.TEXT)
+                                .or(() -> shape.evidence(ValueTrait.NULL))
+                                .orElse(null));
+            }
         }
-        shape.items().forEach(LikelySecrets::markScalars);
+        shape.items().forEach(item -> markScalars(InferredNames.singular(name), item));
     }
 
-    private static boolean hasNumbers(DataShape shape) {
-        return shape.has(ValueTrait.NUMBER) || shape.has(ValueTrait.AMBIGUOUS);
+    /** Marks a shape if some values have a literal that is secret under a name, and returns whether they do. */
+    private static boolean markLiteral(String name, DataShape values, DataShape marked) {
+        Optional<ValueTrait> kind =
+                literalsUnder(name).stream().filter(values::has).findFirst();
+        kind.ifPresent(found ->
+                marked.mark(ValueTrait.SECRET, unused -> values.evidence(found).orElse(null)));
+        return kind.isPresent();
+    }
+
+    /** Marks the value of one entry of a map, which has the name of a secret. The members of an object count too. */
+    static void markEntry(String name, DataShape entry) {
+        if (!namesSecrets(InferredNames.snake(name), entry)) {
+            markScalars(name, entry);
+            besidesSettings(entry).forEach(values -> markLiteral(name, values, entry));
+        }
+    }
+
+    private static Stream<DataShape> besidesSettings(DataShape shape) {
+        Stream<DataShape> members = shape.members().keySet().stream()
+                .filter(name -> !isSetting(InferredNames.snake(name))
+                        && !KEY_OWNER.matcher(InferredNames.snake(name)).find())
+                .map(shape::member);
+        return Stream.concat(
+                Stream.of(shape), Stream.concat(members, shape.items()).flatMap(LikelySecrets::besidesSettings));
+    }
+
+    /** Returns whether a member of a group of secrets describes them. */
+    private static boolean isSetting(String name) {
+        return SETTING.matcher(InferredNames.lastWord(name)).matches()
+                || REFERENCE.matcher(name).find();
     }
 
     /** Returns whether the object around a member makes it a secret. */
     private static boolean isSecretIn(DataShape owner, DataPlace place, String name, DataShape member) {
         String parent = place.name();
         if (GROUP.matcher(parent).find() && !REFERENCE.matcher(parent).find()) {
-            return !SETTING.matcher(InferredNames.lastWord(name)).matches()
-                    && !REFERENCE.matcher(name).find();
+            return !isSetting(name);
         }
         boolean isSnmp = place.names().stream().anyMatch(outer -> outer.contains("snmp"));
         return switch (name) {
             case "key" ->
                 (member.has(ValueTrait.TEXT) || member.has(ValueTrait.AMBIGUOUS) || isSecretName(parent))
                         && !KEY_OWNER.matcher(parent).find()
+                        && (!parent.endsWith("cache") || member.has(ValueTrait.RANDOM))
                         && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members()::containsKey);
             case "private", "shared", "preshared" ->
                 InferredNames.lastWord(parent).matches("keys?|keypair");
@@ -201,7 +258,8 @@ public final class LikelySecrets {
         return members.stream()
                 .filter(member -> member.getValue().isJsonPrimitive()
                         && repeated.contains(member.getValue())
-                        && isSecretName(member.getKey()))
+                        && SecretTexts.isSecretVariable(
+                                member.getKey(), member.getValue().getAsString()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
     }

@@ -56,11 +56,17 @@ public enum ValueTrait {
     FILE_CONTENT,
     /** An object whose members are columns of a table, and so never a map. */
     COLUMNS,
-    /** A text that cannot be a secret: a public key, or a reference to a variable or a file. */
+    /** A text that cannot be a secret: a public key, a path, a plain URL, or a reference to a variable or into a store. */
     PUBLIC,
+    /** A {@link #PUBLIC} text that a program replaces, by a value of any type. */
+    PLACEHOLDER,
+    /** A word that turns something on or off, such as {@code "off"} or {@code required}. */
+    SWITCH,
+    /** A word such as {@code write}, which is a setting for a token, but may be a password. */
+    MODE,
     /** A text of lower-case words, which may be the name of a secret. */
     WORDS,
-    /** A text that is neither empty, {@link #PUBLIC} nor {@link #WORDS}. */
+    /** A text or an {@link #AMBIGUOUS} scalar that is neither empty nor of the kinds from {@link #PUBLIC} to {@link #WORDS}. */
     OPAQUE,
     /** A long text of letters and digits, such as a UUID, that is not {@link #PUBLIC}. */
     RANDOM,
@@ -68,6 +74,8 @@ public enum ValueTrait {
     SPARED,
     /** An object whose members have been searched for secrets. */
     JUDGED,
+    /** The reason for {@link #SECRET} that a null or an empty text has the name of a secret. Only evidence has it. */
+    BLANK_SECRET,
     /** A value that is a likely secret, whatever its name. */
     SECRET;
 
@@ -98,7 +106,7 @@ public enum ValueTrait {
             traits.addAll(
                     written.getAsString().matches("[Yy]es|[Nn]o|[Oo]n|[Oo]ff")
                             ? Set.of(BOOL, BOOL_WORD)
-                            : Set.of(AMBIGUOUS));
+                            : Set.of(AMBIGUOUS, SecretTexts.kindOf(written.getAsString())));
             return;
         }
         if (!(value instanceof JsonPrimitive typed)) {
@@ -128,14 +136,14 @@ public enum ValueTrait {
 
     private static Set<ValueTrait> ofNumber(String text) {
         if (text.length() > NUMBER_LENGTH_MAX) {
-            return Set.of(AMBIGUOUS);
+            return Set.of(AMBIGUOUS, OPAQUE);
         }
         if (DIGITS.matcher(text).matches()) {
             return ofInteger(new BigInteger(text));
         }
         double number = Double.parseDouble(text);
         if (!Double.isFinite(number) || (number == 0 && text.matches("[-+0.]*[1-9].*"))) {
-            return Set.of(AMBIGUOUS);
+            return Set.of(AMBIGUOUS, OPAQUE);
         }
         if (text.endsWith(".0") && !ODD_FRACTION.matcher(text).find()) {
             return Set.of(NUMBER, FRACTION, POINT_ZERO);
@@ -146,7 +154,7 @@ public enum ValueTrait {
     private static Set<ValueTrait> ofInteger(BigInteger number) {
         int bits = number.bitLength();
         if (bits > (number.signum() < 0 ? Long.SIZE - 1 : Long.SIZE)) {
-            return Set.of(AMBIGUOUS);
+            return Set.of(AMBIGUOUS, OPAQUE);
         }
         Set<ValueTrait> traits = EnumSet.of(NUMBER, INTEGER);
         BITS_MAX.forEach((beyond, limit) -> {
