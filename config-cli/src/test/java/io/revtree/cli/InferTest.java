@@ -134,6 +134,7 @@ class InferTest {
                 """);
         Result inferred = shell.adopt("in");
         assertThat(listed(inferred, "likely secrets"))
+                .map(line -> line.substring(0, line.indexOf(": ")))
                 .containsExactly(
                         "adminPassword",
                         "pin",

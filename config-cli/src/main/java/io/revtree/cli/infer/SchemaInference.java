@@ -138,7 +138,7 @@ final class SchemaInference {
         }
         if (type.isSecret()) {
             options.setExtension(RulesProto.secret, true);
-            notes.accept(InferenceNote.SECRET, place.path());
+            notes.accept(InferenceNote.SECRET, SecretFinding.of(shape, place, guesses));
         } else if (shape.has(ValueTrait.SPARED)) {
             notes.accept(InferenceNote.SPARED, place.path());
         }
