@@ -148,6 +148,8 @@ class FolderFormsTest {
         String secret = "kind: Service # c\n---\nkind: Secret\nstringData:\n  pw: Regen77x\n";
         adopt(Map.of("a.yaml", secret));
 
+        shell.write("in/a.yaml", secret);
+        assertThat(shell.run("revtree infer in").err()).contains("a.yaml, line 5; seals 1 value in 1 file");
         assertThat(shell.read("config/d/a.yaml"))
                 .startsWith("kind: Service # c\n---\nkind: Secret\nstringData:\n  pw: revtree:sealed:");
         assertThat(parsed(shell.nativeForm("/d/a --reveal --key-file net.key"))).isEqualTo(parsed(secret));

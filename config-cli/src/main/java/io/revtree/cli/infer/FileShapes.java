@@ -13,9 +13,11 @@ import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.shape.DataPlace;
 import io.revtree.service.shape.DataShape;
 import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueOrigin;
 import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.text.InputException;
 import io.revtree.service.value.FileText;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,17 +42,18 @@ final class FileShapes {
     }
 
     /** Adds a file, and returns those of its documents that are mappings. */
-    List<JsonObject> addFile(JsonSource text) {
+    List<JsonObject> addFile(Path file, JsonSource text) {
         List<? extends JsonSource> documents = FileText.documents(text);
         hasSeveralDocuments |= documents.size() > 1;
         List<JsonObject> objects = new ArrayList<>();
         for (JsonSource document : documents.isEmpty() ? List.of(text) : documents) {
             JsonElement value = document.parse();
+            ValueOrigin origin = new ValueOrigin(file.toString(), document);
             if (value instanceof JsonObject members) {
-                add(members, document);
+                add(members, origin);
                 objects.add(members);
             } else if (value instanceof JsonArray) {
-                lists.add(value, document);
+                lists.add(value, origin);
             } else {
                 throw new InvalidJsonException(
                         document.positionOf("$"), "it is a single value; put it below a name, as in value: 1");
@@ -60,11 +63,11 @@ final class FileShapes {
     }
 
     /** Adds the mapping of one node. */
-    void add(JsonObject members, JsonSource text) {
+    void add(JsonObject members, ValueOrigin origin) {
         FieldDescriptor content = type == null ? null : FileForm.content(type);
         boolean wasMap = areMaps();
         (content != null && FileText.isMap(members, content) ? mappings.member(content.getName()) : mappings)
-                .add(members, text);
+                .add(members, origin);
         if (type != null && !wasMap && areMaps()) {
             throw new InputException(
                     "its top-level names cannot be fields of "

@@ -41,8 +41,8 @@ enum InferenceNote {
             "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
     SECRET(
             "likely secrets, marked with (revtree.secret); an import stores all other values in plain text, so check this list,"
-                    + " and correct it with --secret and --no-secret"),
-    SPARED("fields that are named like secrets but hold only references or public keys, and so stay plain;"
+                    + " and correct it with --secret and --no-secret, which take the place before the colon"),
+    SPARED("fields that are named like secrets but hold only references, paths or public keys, and so stay plain;"
             + " give --secret if real ones may follow"),
     NEEDS_QUOTES("free JSON that import refuses until its ambiguous values and very long numbers have quotes"),
     NARROW_KEY(

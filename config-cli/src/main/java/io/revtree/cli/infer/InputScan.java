@@ -18,6 +18,7 @@ import io.revtree.service.folder.Manifest;
 import io.revtree.service.shape.DataPlace;
 import io.revtree.service.shape.DataShape;
 import io.revtree.service.shape.InferredNames;
+import io.revtree.service.shape.ValueOrigin;
 import io.revtree.service.shape.ValueTrait;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
@@ -160,7 +161,7 @@ final class InputScan {
         FileShapes shapes = new FileShapes(declared == null ? null : declared.type());
         AtomicBoolean hasOtherName = new AtomicBoolean();
         reader.readChildren(files, file -> {
-            for (JsonObject members : shapes.addFile(file.text())) {
+            for (JsonObject members : shapes.addFile(file.file(), file.text())) {
                 references.add(name, file.key(1), members);
                 JsonElement own = members.get(key);
                 if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
@@ -216,9 +217,13 @@ final class InputScan {
         if ((isContainer && !isChild) || name.isEmpty()) {
             JsonSource only = documents.size() == 1 ? documents.get(0) : text;
             nodes = nodesIn(only.parse());
-            nodes.forEach(node -> shapes.add(node, only));
+            ValueOrigin origin = new ValueOrigin(file.toString(), only);
+            boolean isList = only.parse().isJsonArray();
+            for (int i = 0; i < nodes.size(); i++) {
+                shapes.add(nodes.get(i), isList ? origin.element(i) : origin);
+            }
         } else {
-            nodes = shapes.addFile(text);
+            nodes = shapes.addFile(file, text);
         }
         if (declared == null && isContainer && shapes.areMaps()) {
             throw new InputException(

@@ -27,13 +27,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +67,8 @@ final class SchemaGrowth {
         final DataShape misfits = new DataShape();
         /** The places with likely secrets at or below the field. */
         final List<DataPlace> secretPlaces = new ArrayList<>();
+        /** The values of each place. */
+        final Map<DataPlace, DataShape> shapes = new HashMap<>();
 
         @Nullable
         DataPlace misfitPlace;
@@ -275,6 +277,7 @@ final class SchemaGrowth {
             FieldDescriptor field, DataShape shape, DataPlace place, WiderTypes widening, boolean isSecret) {
         FieldUse use = uses.computeIfAbsent(field, unused -> new FieldUse());
         shared.alike(field).forEach(other -> uses.put(other, use));
+        use.shapes.put(place, shape);
         InferredType type = InferredType.of(field);
         acceptRepeatedOptions(field, shape, place);
         if (!widening.of(field, shape).equals(type)
@@ -369,7 +372,7 @@ final class SchemaGrowth {
 
     /** Widens and marks stored fields. A mark alone needs the user's decision, since it seals values that others read. */
     private void changeFields() {
-        Set<String> undecided = new LinkedHashSet<>();
+        Map<String, String> undecided = new LinkedHashMap<>();
         uses.forEach((field, use) -> {
             InferredType type = InferredType.of(field);
             List<DataPlace> marked =
@@ -382,18 +385,20 @@ final class SchemaGrowth {
             }
             boolean holdsTexts = type.isFree()
                     || type.item().matches("string|bytes|\\.google\\.protobuf\\.(StringValue|BytesValue|Any)");
+            Function<DataPlace, String> finding =
+                    place -> SecretFinding.ofStored(Objects.requireNonNull(use.shapes.get(place)), place, guesses);
             if (marked.isEmpty() && holdsTexts) {
-                use.secretPlaces.forEach(place -> undecided.add(Arguments.quoted(place.path())));
+                use.secretPlaces.forEach(place -> undecided.put(Arguments.quoted(place.path()), finding.apply(place)));
             } else if (holdsTexts || marked.stream().anyMatch(guesses::namesSecret)) {
                 draft.markSecret(field);
-                marked.forEach(place -> notes.accept(InferenceNote.SECRET, place.path()));
+                marked.forEach(place -> notes.accept(InferenceNote.SECRET, finding.apply(place)));
             }
         });
         if (!undecided.isEmpty()) {
-            throw new CommandFault(
-                    "the input has likely secrets in fields that are stored in plain text. To seal all values of these fields, add --secret "
-                            + String.join(" --secret ", undecided)
-                            + "; to leave one as it is, name it with --no-secret instead");
+            throw new CommandFault("the input has likely secrets in fields that are stored in plain text ("
+                    + String.join(". ", undecided.values()) + "). To seal all values of these fields, add --secret "
+                    + String.join(" --secret ", undecided.keySet())
+                    + "; to leave one as it is, name it with --no-secret instead");
         }
     }
 
