@@ -68,11 +68,15 @@ public final class FileForm {
     /** Returns the field with the documents that follow the first one of a file; null if the type has none. */
     public static @Nullable FieldDescriptor nextDocuments(Descriptor type) {
         for (FieldDescriptor field : type.getFields()) {
-            if (canHoldDocuments(field) && isSet(field.getOptions(), RulesProto.nextDocuments)) {
+            if (isNextDocuments(field)) {
                 return field;
             }
         }
         return null;
+    }
+
+    public static boolean isNextDocuments(FieldDescriptor field) {
+        return canHoldDocuments(field) && isSet(field.getOptions(), RulesProto.nextDocuments);
     }
 
     public static boolean canHoldDocuments(FieldDescriptor field) {

@@ -11,6 +11,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.wire.DeepContent;
 import io.revtree.internal.proto.wire.FieldMerge;
 import io.revtree.internal.proto.wire.Fields;
+import io.revtree.internal.proto.wire.FirstDocument;
 import io.revtree.internal.tree.node.Child;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
@@ -256,7 +257,9 @@ public final class ThreeWayMerge {
         if (ours.ownEquals(theirs)) {
             return ours;
         }
-        if (settings.policy() == MergePolicy.ATOMIC || ours.type().isAtomic()) {
+        if (settings.policy() == MergePolicy.ATOMIC
+                || ours.type().isAtomic()
+                || mayBeOtherDocuments(bases, ours, theirs)) {
             if (deep != null && isOwnSame(ours, theirs)) {
                 return Arrays.compare(ours.own(), theirs.own()) <= 0 ? ours : ours.withOwn(theirs.own());
             }
@@ -277,6 +280,16 @@ public final class ThreeWayMerge {
                         place -> choice(places.inField(place)))
                 .own();
         return ours.withOwn(merged);
+    }
+
+    private boolean mayBeOtherDocuments(List<Node> bases, Node ours, Node theirs) {
+        for (Node base : bases) {
+            if (FirstDocument.mayHaveMoved(ours.shape(), deep, base.own(), ours.own())
+                    || FirstDocument.mayHaveMoved(ours.shape(), deep, base.own(), theirs.own())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
