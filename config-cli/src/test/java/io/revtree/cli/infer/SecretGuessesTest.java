@@ -170,6 +170,12 @@ class SecretGuessesTest {
                 update_password: on_create
                 cache: {key: gems}
                 script: const token = core.getInput('token')
+                script: const token = getAuthToken(req)
+                script: const JWT_SECRET = Deno.env.get('JWT_SECRET')
+                script: const token = await fetchToken()
+                shell: mysql -uroot -p${PW} -P 3306 -p
+                command: "curl -u admin:{{ pw }} https://h/ && docker run -u 1000:1000 -p80:80 mysql"
+                shell: 'echo "root:$ROOT_PW" | chpasswd'
                 secrets: "NPM_TOKEN=${{ secrets.NPM }}\\nGIT=${{ secrets.GIT }}\\n"
                 creds: '{"clientId": "${{ secrets.ID }}", "clientSecret": "${{ secrets.AZ }}"}'
                 env: [{name: PW, valueFrom: {secretKeyRef: {name: db, key: password}}}]
@@ -193,6 +199,11 @@ class SecretGuessesTest {
                 url: postgres://${USER}:hunter2@${HOST}/app
                 url: postgres://app:${PW:hunter2}@db/app
                 webhook_url: https://ntfy.example/alerts
+                shell: mysql -uroot -pS3cret -e x
+                command: "curl -u admin:S3cret https://h/"
+                shell: 'echo "root:S3cret" | chpasswd'
+                raw: sshpass -p S3cret ssh h
+                ini: password = Summer(2020)
                 args: [--webhook-url=https://ntfy.example/alerts]
                 url: ${URL:postgres://app:hunter2@db/app}
                 args: ["--webhook-url=https://chat.example/in/T0aX9"]

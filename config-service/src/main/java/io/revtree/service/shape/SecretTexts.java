@@ -12,6 +12,14 @@ public final class SecretTexts {
     private static final Pattern ASSIGNMENT = Pattern.compile(
             "(?<![\\w.${-])([\\w.-]{2,100}+)(?: = |=)\\\\?+[\"']?+(?=((?:Bearer |Basic )?+[^\\s&;\"']{1,200}+))");
 
+    /** A value of such an assignment that a program computes, as in {@code token = read(file)}. */
+    private static final Pattern CALL = Pattern.compile("await$|new$|[A-Za-z_][\\w.]*+\\((?!\\d)");
+
+    /** The programs whose passwords follow no telling name. Each alternative has the password in a group. */
+    private static final Pattern COMMAND_PASSWORD = Pattern.compile(
+            "\\b(?:(?:mysql|mariadb)[\\w-]*+ (?:[^\\s;&|]++ ){0,8}?-p|sshpass -p ?|curl (?:[^\\s;&|]++ ){0,8}?(?:-u|--user) [\"']?+[^\\s:]{1,100}+:)"
+                    + "[\"']?+([^\\s\"';&|]{1,200}+)|\\becho [\"']?+[^\\s:]{1,100}+:([^\\s\"']{1,200}+)[\"']?+ ?\\| ?chpasswd");
+
     private static final Pattern URL_PASSWORD =
             Pattern.compile("(?:://|^(?=[^@\\s]++@(?:tcp|unix)\\())[^/:@\\s]*+:([^/@\\s]++)@");
     private static final Pattern WEBHOOK = Pattern.compile(
@@ -154,7 +162,16 @@ public final class SecretTexts {
                 || (CREDENTIAL_INITIALS.indexOf(text.charAt(0)) >= 0
                         && CREDENTIAL.matcher(text).lookingAt())
                 || ((text.contains("=") || text.contains("://") || text.contains("@") || text.startsWith("--"))
-                        && hasSecretPart(Placeholders.removed(text)));
+                        && hasSecretPart(Placeholders.removed(text)))
+                || ((text.contains(" -") || text.contains("chpasswd"))
+                        && hasCommandPassword(Placeholders.removed(text)));
+    }
+
+    private static boolean hasCommandPassword(String text) {
+        return COMMAND_PASSWORD
+                .matcher(text)
+                .results()
+                .anyMatch(found -> isSecretVariable("password", found.group(found.group(1) == null ? 2 : 1)));
     }
 
     private static boolean hasSecretArgument(List<String> words) {
@@ -167,7 +184,9 @@ public final class SecretTexts {
                         && ASSIGNMENT
                                 .matcher(text)
                                 .results()
-                                .anyMatch(found -> isSecretVariable(found.group(1), found.group(2))))
+                                .anyMatch(found -> isSecretVariable(found.group(1), found.group(2))
+                                        && !(found.group().contains(" = ")
+                                                && CALL.matcher(found.group(2)).lookingAt())))
                 || (text.contains("hook")
                         && WEBHOOK.matcher(text)
                                 .results()
