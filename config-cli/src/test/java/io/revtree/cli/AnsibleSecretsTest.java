@@ -87,14 +87,16 @@ class AnsibleSecretsTest {
     - debug: {msg: 'mtu is {{ mtu }}'}
     - {debug: {msg: 'user is {{ db.user }}'}, ignore_errors: true}
     - {debug: {msg: 'token is {{ tokens[0] }}'}, ignore_errors: true}
+    - {debug: {msg: 'default is {{ db | default("weak") }}'}, ignore_errors: true}
+    - {debug: {msg: checked}, when: db is defined, ignore_errors: true}
     """);
         project.file("site.yml", "[{hosts: a, gather_facts: false, roles: [app]}]");
         String play = "ANSIBLE_CONFIG=home/share/ansible/ansible.cfg REVTREE_INVENTORY=--omit-secrets"
                 + " ansible-playbook site.yml";
 
         assertThat(project.run(play).out())
-                .contains("mtu is 1500", "--omit-secrets", "ignored=2")
-                .doesNotContain("user is everybody", "token is changeme");
+                .contains("mtu is 1500", "--omit-secrets", "ignored=4")
+                .doesNotContain("user is everybody", "token is changeme", "default is weak");
         assertThat(project.run(play + " -e '{tokens: [mine]}'").out()).contains("token is mine");
     }
 }

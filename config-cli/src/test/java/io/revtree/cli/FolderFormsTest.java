@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.cli.CommandLineRun.Result;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a folder keeps the types, names, directories and forms that the program of its files reads. */
 @Tag("ci")
@@ -243,6 +247,64 @@ class FolderFormsTest {
             assertThat(shell.attempt("revtree import hosts /hosts --extend").err())
                     .contains("only fields are inherited");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"worker", "cache web worker", "worker web"})
+    void aHotfixOfTheFirstDocumentNeverGoesToAnotherOne(String names) {
+        adopt(Map.of("a.yaml", deployments("web worker")));
+        shell.run("revtree set /d/a spec.replicas=0");
+        shell.write("config/d/a.yaml", deployments(names));
+
+        Result refused = shell.attempt("revtree apply @config");
+
+        assertThat(refused.code()).isOne();
+        assertThat(refused.out() + refused.err()).contains("conflict");
+        shell.run("revtree apply @config --take theirs");
+        assertThat(shell.nativeForm("/d/a")).isEqualTo(deployments(names));
+    }
+
+    @Test
+    void aHotfixStaysWhileAllDocumentsAreEditedInTheirPlaces() {
+        adopt(Map.of("a.yaml", deployments("web worker")));
+        shell.run("revtree set /d/a spec.replicas=0");
+        String edited = deployments("web worker cache").replace("v1", "v2");
+        shell.write("config/d/a.yaml", edited);
+
+        shell.run("revtree apply @config");
+
+        assertThat(shell.nativeForm("/d/a")).isEqualTo(edited.replaceFirst("replicas: 2", "replicas: 0"));
+    }
+
+    private static String deployments(String names) {
+        return Stream.of(names.split(" "))
+                .map(name -> "kind: Deployment\nmetadata:\n  name: " + name + "\nspec:\n  replicas: 2\n  image: v1\n")
+                .collect(Collectors.joining("---\n"));
+    }
+
+    @Test
+    void anAssignmentKeepsTheTypeOfABoolOrOfQuotedDigitsInFreeJson() {
+        adopt(Map.of(
+                "a.yaml", "debug: no\nport: \"80\"\nsize: auto\n", "b.yaml", "debug: '{{ d }}'\nport: 1\nsize: 1\n"));
+
+        shell.run("revtree set /d/a debug=yes port=81 size=5");
+        shell.run("revtree set /d/b port=2");
+        shell.export();
+
+        assertThat(shell.read("config/d/a.yaml")).isEqualTo("debug: true\nport: \"81\"\nsize: 5\n");
+        assertThat(shell.read("config/d/b.yaml")).contains("port: 2\n");
+    }
+
+    @Test
+    void aFolderExtendsTheSchemaForADirectoryWithAHyphen() {
+        shell.write("config/edge-nodes/a.yaml", "port: 1\n");
+        shell.adopt("edge-nodes", "/edge_nodes");
+        shell.write("config/edge-nodes/b.yaml", PROFILES);
+        assertThat(shell.attempt("revtree import @config --extend").err()).contains("is a folder", "infer --extend");
+
+        shell.shell.extend(folder.resolve("config").toString());
+
+        assertThat(parsed(shell.nativeForm("/edge_nodes/b"))).isEqualTo(parsed(PROFILES));
     }
 
     @Test

@@ -127,7 +127,7 @@ final class InputScan {
         List<Path> others = new ArrayList<>();
         for (Path entry : DocumentFiles.entries(folder)) {
             if (Files.isDirectory(entry)) {
-                directory(entry, nameFor(entry, null), tables);
+                directory(entry, "/" + nameFor(entry, null), tables);
                 DocumentFiles.entries(entry).stream().filter(Files::isDirectory).forEach(others::add);
             } else if (DocumentFiles.isDocument(entry) && !entry.endsWith(Manifest.FILE)) {
                 others.add(entry);

@@ -20,6 +20,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.folder.DocumentFiles.ChildFile;
+import io.revtree.service.folder.Manifest;
 import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
@@ -87,6 +88,11 @@ final class DirectoryInput implements ImportInput {
 
     /** Returns the directories for the containers of the root; none if the directory itself is for a container. */
     private List<Path> subdirectories(String path, boolean withEmpty) {
+        if (ConfigPath.parse(path).isRoot() && Manifest.isIn(directory)) {
+            throw new CommandFault(
+                    directory
+                            + " is a folder, whose hotfixes an import would overwrite; use revtree apply, after revtree infer --extend for new fields");
+        }
         List<Path> entries = ConfigPath.parse(path).isRoot() ? DocumentFiles.entries(directory) : List.of();
         if (entries.stream().anyMatch(DocumentFiles::isDocument)) {
             return List.of();

@@ -33,6 +33,8 @@ public final class ValueText {
     /** A number with an exponent, which may well be a hash or a password: 84e21. */
     private static final Pattern LIKE_HEX = Pattern.compile("\\d++[eE]\\d++");
 
+    private static final Pattern BOOL_WORD = Pattern.compile("[Yy]es|[Nn]o|[Oo]n|[Oo]ff");
+
     private final String written;
     private final String value;
     private final NestedValue place;
@@ -60,6 +62,10 @@ public final class ValueText {
         if (place.isWholeList()) {
             refuseSingleElement(Objects.requireNonNull(place.field()));
         } else if (hasType("google.protobuf.Value")) {
+            JsonPrimitive alike = likePresent();
+            if (alike != null) {
+                return place.read(ParsedValue.of(alike));
+            }
             refuseAmbiguousNumber();
         }
         try {
@@ -68,6 +74,31 @@ public final class ValueText {
             refusePathIntoEntry();
             throw RequestException.unfit(written + e.place().replaceFirst("^\\$", "") + ": " + e.problem());
         }
+    }
+
+    /**
+     * Returns the value with the type of the one that it replaces, if the program of the files depends on that: {@code no} for a bool, and
+     * {@code 81} for the text {@code "80"}. Otherwise returns null.
+     */
+    private @Nullable JsonPrimitive likePresent() {
+        if (place.value() == null || !hasPlainSpelling() || !(place.element() instanceof JsonPrimitive present)) {
+            return null;
+        }
+        if (present.isBoolean() && BOOL_WORD.matcher(value).matches()) {
+            return new JsonPrimitive(value.matches("[Yy]es|[Oo]n"));
+        }
+        return present.isString() && isJsonScalar(present.getAsString()) && isJsonScalar(value)
+                ? new JsonPrimitive(value)
+                : null;
+    }
+
+    private static boolean isJsonScalar(String text) {
+        return LIKE_JSON.matcher(text).matches() && "[{\"".indexOf(text.charAt(0)) < 0;
+    }
+
+    private boolean hasPlainSpelling() {
+        return FileForm.hasPlainSpelling(
+                Objects.requireNonNull(nodeOf(place).messageType()).getFile());
     }
 
     private boolean isJson() {
@@ -102,8 +133,7 @@ public final class ValueText {
      */
     private void refuseAmbiguousNumber() {
         NestedValue above = place.above();
-        boolean keepsSpelling = FileForm.hasPlainSpelling(
-                Objects.requireNonNull(nodeOf(place).messageType()).getFile());
+        boolean keepsSpelling = hasPlainSpelling();
         if (keepsSpelling
                 && LIKE_HEX.matcher(value).matches()
                 && LIKE_JSON.matcher(value).matches()) {
