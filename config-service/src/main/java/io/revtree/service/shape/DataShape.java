@@ -158,8 +158,8 @@ public final class DataShape {
     }
 
     /** Marks this place because of a value, which may be empty. */
-    public void markSecret(String value, Function<ValueTrait, Evidence> origin) {
-        mark(value.isEmpty() ? ValueTrait.BLANK_SECRET : ValueTrait.SECRET, origin::apply);
+    public void markSecret(String value, Function<ValueTrait, @Nullable Evidence> origin) {
+        mark(value.isEmpty() ? ValueTrait.BLANK_SECRET : ValueTrait.SECRET, origin);
     }
 
     /** Marks this place for a reason, which is {@link ValueTrait#SECRET} or {@link ValueTrait#BLANK_SECRET}. */
