@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.cli.CommandLineRun.Result;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -308,6 +309,29 @@ class FolderFormsTest {
     }
 
     @Test
+    void thePrintedApplySucceedsAfterAStoredValueHasBecomeSecret() {
+        adopt(Map.of("a.yaml", "kind: ConfigMap\ndata: {LEVEL: info}\n"));
+        String text = "kind: ConfigMap\ndata: {LEVEL: %s}\n---\nkind: Secret\ndata: {URL: %s}\n";
+        shell.write("config/d/a.yaml", text.formatted("info", "aHVuZGVy"));
+
+        String advice =
+                shell.run("revtree infer --extend @config > extended.proto").err();
+        List<String> commands =
+                advice.lines().filter(line -> line.startsWith("  revtree ")).toList();
+        commands.subList(0, commands.size() - 1).forEach(shell::run);
+        shell.write(
+                "config/d/a.yaml",
+                text.formatted(sealed("data.LEVEL", "info"), sealed("next_documents[0].data.URL", "aHVuZGVy")));
+
+        assertThat(advice).contains("a.yaml, line 5; seals 2 values");
+        shell.run(commands.get(commands.size() - 1));
+    }
+
+    private String sealed(String field, String value) {
+        return shell.shell.revtree.runWith(value, "seal", "/d/a", field).out().strip();
+    }
+
+    @Test
     void theElementsOfListsWiden() {
         adopt(Map.of("a.yaml", "- port: 1\n"));
         shell.write("later/d/b.yaml", "- text\n");
@@ -319,9 +343,14 @@ class FolderFormsTest {
 
     @Test
     void theAliasesOfAllDocumentsShareOneLimit() {
-        String document =
-                "---\na: &a [1,1,1,1,1,1,1,1,1]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]\n"
-                        + "d: &d [*c,*c,*c,*c,*c,*c,*c,*c,*c]\ne: [*d,*d,*d,*d,*d,*d,*d,*d,*d]\n";
+        String document = """
+                ---
+                a: &a [1,1,1,1,1,1,1,1,1]
+                b: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]
+                c: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]
+                d: &d [*c,*c,*c,*c,*c,*c,*c,*c,*c]
+                e: [*d,*d,*d,*d,*d,*d,*d,*d,*d]
+                """;
         shell.write("in/a.yaml", document.repeat(100));
 
         assertThat(shell.attempt("revtree infer in").err()).contains("the aliases repeat more than");

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** A random YAML file of another program, which can change. Each name has values of one kind, so that one schema fits all such files. */
 final class RandomFile {
@@ -83,7 +85,7 @@ final class RandomFile {
             case "vlans" -> new LinkedHashMap<String, Object>(Map.of(vlan(), mapping(false)));
             case "limits" -> mapping(false);
             case "steps" -> new ArrayList<Object>(List.of(mapping(false), mapping(false)));
-            default -> pick(SCALARS.get(name));
+            default -> pick(Objects.requireNonNull(SCALARS.get(name)));
         };
     }
 
@@ -149,7 +151,7 @@ final class RandomFile {
     }
 
     /** @param layout chooses comments and brackets; null for none */
-    private static String block(Object collection, String indent, Random layout) {
+    private static String block(Object collection, String indent, @Nullable Random layout) {
         StringBuilder text = new StringBuilder();
         if (collection instanceof Map<?, ?> map) {
             map.forEach((name, value) -> text.append(item(indent, name + ":", value, layout)));
@@ -159,7 +161,7 @@ final class RandomFile {
         return text.toString();
     }
 
-    private static String item(String indent, String start, Object value, Random layout) {
+    private static String item(String indent, String start, Object value, @Nullable Random layout) {
         String end = layout != null && layout.nextInt(4) == 0 ? " # note\n" : "\n";
         // Parsers disagree on a symbol between brackets.
         boolean isFlow =

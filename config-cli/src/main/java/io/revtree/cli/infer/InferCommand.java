@@ -164,9 +164,11 @@ public final class InferCommand extends ServiceCommand {
             next.addWrite("import " + NextCommands.path(child.source()) + " "
                     + words.stream().map(Arguments::quoted).collect(Collectors.joining(" ")));
         }
-        if (!folders.isEmpty() && (schema.has(InferenceNote.SECRET) || schema.has(InferenceNote.RESEALED))) {
-            next.given("once the files have the output of revtree seal in place of the secrets listed above");
+        boolean sealsFiles = schema.has(InferenceNote.SECRET) || schema.has(InferenceNote.RESEALED);
+        if (!folders.isEmpty() && sealsFiles) {
+            next.given(
+                    "once the files have the output of revtree seal for every value of the secret fields listed above");
         }
-        folders.forEach(folder -> next.addWrite("apply " + NextCommands.path(folder)));
+        folders.forEach(folder -> next.addApply(folder, sealsFiles));
     }
 }

@@ -43,6 +43,9 @@ public final class NextCommands {
 
     private boolean isProposed;
 
+    /** The file that a printed {@code keygen} makes; null if none is printed. */
+    private @Nullable String newKey;
+
     /**
      * @param running the command whose options for keys and reviews carry over
      * @param address that of the tree; null for a tree that does not exist yet
@@ -83,6 +86,13 @@ public final class NextCommands {
     void addWrite(String arguments) {
         mentionProtection();
         add(arguments + (isProposed ? " --propose" : ""));
+    }
+
+    /** Adds the command for a folder. Without the private key, a stored value that was sealed in its file too would be a conflict. */
+    void addApply(String folder, boolean hasResealedValues) {
+        String keyFile = hasResealedValues ? keyFile() : "";
+        explain(keyFile);
+        addWrite("apply " + path(folder) + keyFile);
     }
 
     private void mentionProtection() {
@@ -187,7 +197,7 @@ public final class NextCommands {
 
     /** Returns the option that lets a command reveal secrets. A server has its own key. */
     private String keyFile() {
-        String option = carried("--key-file");
+        String option = newKey != null && isAtStore ? " --key-file " + newKey : carried("--key-file");
         boolean isKnown = !option.isEmpty() || !isAtStore || terminal.variable("REVTREE_KEY_FILE") != null;
         return isKnown ? option : UNKNOWN_KEY_FILE;
     }
@@ -211,6 +221,7 @@ public final class NextCommands {
                         "net", "_", name -> !Files.exists(Path.of(name + ".key"), LinkOption.NOFOLLOW_LINKS))
                 + ".key";
         commands.add(terminal.command() + " keygen " + file);
+        newKey = file;
         return " --seal-with " + file;
     }
 

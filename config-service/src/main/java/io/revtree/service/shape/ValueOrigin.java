@@ -51,7 +51,9 @@ public final class ValueOrigin {
     }
 
     private boolean hasSecretStem() {
-        return parent == null ? LikelySecrets.hasStem(file) : LikelySecrets.hasStem(name) || parent.hasSecretStem();
+        return parent == null
+                ? LikelySecrets.hasStem(file)
+                : name.equals("data") || LikelySecrets.hasStem(name) || parent.hasSecretStem();
     }
 
     /** Returns the positions of this value, or else of the nearest one around it that the text has. */
