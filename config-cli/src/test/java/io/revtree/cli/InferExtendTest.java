@@ -271,8 +271,15 @@ class InferExtendTest {
         file("in/b.yaml", "{port: 80, n: '2', flag: 'no', ver: 3.10, sudo: null, logs: [], ip: 10.0.0.2}");
 
         assertThat(shell.run("revtree import in /in").err())
-                .containsSubsequence(".flag", ".logs", ".n,", ".port", ".sudo", ".ver", "--extend")
-                .doesNotContain(".ip");
+                .containsSubsequence(
+                        "flag loses",
+                        "logs is left out",
+                        "n loses",
+                        "port gets",
+                        "sudo is left out",
+                        "ver ",
+                        "--extend")
+                .doesNotContain(" ip ");
     }
 
     @Test
@@ -329,7 +336,7 @@ class InferExtendTest {
 
         for (String command : List.of("plan", "apply")) {
             assertThat(shell.run("revtree " + command + " later/config").err())
-                    .contains("change their type", ".mode", "likely secrets", "DB_PASSWORD");
+                    .contains("mode gets quotes (", "b.yaml:1)", "likely secrets", "DB_PASSWORD");
         }
     }
 
@@ -383,8 +390,8 @@ class InferExtendTest {
         file("later/in/c.yaml", "{mask: 7, mode: '0640'}");
         assertThat(shell.run("revtree infer --extend later/in").err()).contains("the stored schema fits");
         assertThat(shell.run("revtree import later/in /in").err())
-                .contains(".mode")
-                .doesNotContain(".mask");
+                .contains("mode loses its quotes")
+                .doesNotContain(" mask ");
     }
 
     @Test

@@ -209,8 +209,8 @@ class InferTest {
         revtree.file("in/a.yaml", "a: 1");
         revtree.file("in/a.yml", "a: 1");
         revtree.file("in/b.yml", "a: 1\npassword: *hunter2");
-        revtree.file("in/c.yml", "a: 1\n---\na: 2");
-        revtree.file("in/d.yml", "- hunter2");
+        revtree.file("in/c.yml", "a: 1\n---\nhunter2");
+        revtree.file("in/d.yml", "- !secret hunter2");
         revtree.file("in/e.json", "{\"password\": hunter2}");
         revtree.file("in/f.yml", "a: " + "[".repeat(40) + "]".repeat(40));
         revtree.file("in/g.yml", "{password:hunter2}");
@@ -223,7 +223,7 @@ class InferTest {
                         "8 files read",
                         "same key as a.yaml",
                         "b.yml:2:",
-                        "second document",
+                        "c.yml:3:1: it is a single value",
                         "d.yml:1:",
                         "e.json:1:",
                         "deeper",

@@ -7,6 +7,7 @@ import io.revtree.ConfigPath;
 import io.revtree.Schema;
 import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.draft.InferredType.Cardinality;
+import io.revtree.cli.draft.LongNumbers;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.layers.InheritOptions;
 import io.revtree.cli.layers.LayerDeclaration;

@@ -4,6 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.draft.ChildPaths;
+import io.revtree.cli.draft.LongNumbers;
 import io.revtree.cli.layers.InheritOptions;
 import io.revtree.cli.layers.LayerReferences;
 import io.revtree.cli.terminal.CommandFault;

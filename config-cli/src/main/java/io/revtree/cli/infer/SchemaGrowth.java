@@ -9,6 +9,7 @@ import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.draft.InferredMessage.InferredField;
 import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
+import io.revtree.cli.draft.LongNumbers;
 import io.revtree.cli.draft.SchemaDraft;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.layers.SharedFields;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The collector of the advice that readers find in the files of one write. Thread-safe. */
 public final class InputFindings {
-    private static final int FIELDS_SHOWN_MAX = 5;
+    private static final int FIELDS_SHOWN_MAX = 10;
 
     private record InFile(String file, Alteration alteration) {}
 

@@ -1,9 +1,8 @@
-package io.revtree.cli.infer;
+package io.revtree.cli.draft;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.FoundNode;
-import io.revtree.cli.draft.StoredFields;
 import io.revtree.service.NodeLookup;
 import io.revtree.service.request.Search;
 import java.util.HashMap;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The stored integers beyond 2^53, which neither a double nor free JSON can take over in a migration. The first question about a field
  * with 64-bit integers reads the whole tree. Not thread-safe.
  */
-final class LongNumbers {
+public final class LongNumbers {
     private static final long WHOLE_MAX = 1L << 53;
 
     private final Supplier<Stream<FoundNode>> nodes;
@@ -27,12 +26,12 @@ final class LongNumbers {
     private @Nullable Map<String, String> paths;
 
     /** @param tree null before the tree exists */
-    LongNumbers(@Nullable NodeLookup tree) {
+    public LongNumbers(@Nullable NodeLookup tree) {
         this.nodes = () -> tree == null ? Stream.empty() : tree.find(new Search("/**", List.of(), null));
     }
 
     /** Returns the path of a node that has such a number at or below one of some fields. */
-    Optional<String> nodeWith(List<FieldDescriptor> fields) {
+    public Optional<String> nodeWith(List<FieldDescriptor> fields) {
         return fields.stream()
                 .filter(field -> StoredFields.within(field)
                         .anyMatch(each -> StoredFields.item(each).getJavaType() == FieldDescriptor.JavaType.LONG))
