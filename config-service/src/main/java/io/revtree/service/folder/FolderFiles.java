@@ -96,11 +96,8 @@ public final class FolderFiles {
                 faults.add(read.folder.shown(name), Layout.WRONG_ENDING);
             }
         }
-        read.nodes.forEach((path, node) -> {
-            NodeFile file = Objects.requireNonNull(read.files.get(path));
-            if (file.level().hasKeyOutsideFile()
-                    && FileForm.hasAtMost(node, null)
-                    && read.parser.isEmpty(file)
+        read.files.forEach((path, file) -> {
+            if (read.parser.isEmpty(file)
                     && head.exists(path)
                     && !FileForm.hasAtMost(head.get(path, file.level().named.isEmpty() ? 1 : 0), null)) {
                 faults.add(

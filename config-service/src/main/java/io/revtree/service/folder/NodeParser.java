@@ -24,14 +24,15 @@ import io.revtree.service.text.InputFindings;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.FileText;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
-import io.revtree.service.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The reader of the text of a node's file, with the checks that need no tree. Thread-safe. */
@@ -47,6 +48,7 @@ final class NodeParser {
     private final FolderTexts folder;
     private final JsonCodec codec;
     private final boolean hasSecrets;
+    private final Set<String> emptyFiles = ConcurrentHashMap.newKeySet();
 
     NodeParser(Layout layout, FolderTexts folder) {
         Set<String> secrets = layout.schema.secretFields();
@@ -130,19 +132,15 @@ final class NodeParser {
                 file.name(), Objects.requireNonNull(folder.texts().get(file.name())));
     }
 
-    /** Returns whether a file has no document. Only a node whose key is not a part of its file can have such a file. */
+    /** Returns whether a file that was parsed has no document. */
     boolean isEmpty(NodeFile file) {
-        return isEmpty(file.level(), source(file));
-    }
-
-    private static boolean isEmpty(Level level, JsonSource text) {
-        return level.hasKeyOutsideFile() && text instanceof YamlText yaml && yaml.isEmpty();
+        return emptyFiles.contains(file.name());
     }
 
     /** Returns the text of a file with the parts of the key that only its name has. */
     private JsonSource completed(NodeFile file, JsonSource text) {
         Level level = file.level();
-        JsonSource node = FileText.asNode(withoutEditorSchema(level, text), level.declared.type());
+        JsonSource node = FileText.asNode(withoutEditorSchema(file, text), level.declared.type());
         if (node.parse() instanceof JsonObject members) {
             List<FieldDescriptor> fields = level.keyFields();
             for (int i = 0; i < fields.size(); i++) {
@@ -161,14 +159,17 @@ final class NodeParser {
     }
 
     /** Returns a text that is parsed once and for all, without the member that is meant for editors. */
-    private JsonSource withoutEditorSchema(Level level, JsonSource text) {
-        JsonSource parsed;
+    private JsonSource withoutEditorSchema(NodeFile file, JsonSource text) {
+        Level level = file.level();
         List<? extends JsonSource> documents;
         try {
-            documents = FileText.documents(isEmpty(level, text) ? JsonSource.ofJson("{}") : text);
-            parsed = documents.size() == 1 ? documents.get(0) : text;
+            documents = FileText.documents(text);
         } catch (InvalidJsonException e) {
             throw hasSecrets ? e.unquoted() : e;
+        }
+        if (documents.isEmpty() && level.hasKeyOutsideFile()) {
+            emptyFiles.add(file.name());
+            return ParsedValue.of(new JsonObject());
         }
         for (JsonSource document : documents) {
             if (document.parse() instanceof JsonObject written
@@ -177,7 +178,7 @@ final class NodeParser {
                 written.remove(EDITOR_SCHEMA);
             }
         }
-        return parsed;
+        return documents.size() == 1 ? documents.get(0) : text;
     }
 
     /** Returns whether {@link #EDITOR_SCHEMA} is a value of the nodes, as in a schema that was inferred from such files. */
