@@ -19,6 +19,7 @@ class BridgeTest {
             "FieldValues",
             "FileForm",
             "ForeignCharacter",
+            "Alteration",
             "InvalidJsonException",
             "JsonCodec",
             "JsonPart",
