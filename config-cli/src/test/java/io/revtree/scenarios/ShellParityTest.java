@@ -126,6 +126,10 @@ class ShellParityTest {
     private final Map<String, String> inputs = new TreeMap<>(Map.of(
             "web.yaml",
             "id: web\nvendor: no\nports: [{number: 1}]\n",
+            "services/web.yaml",
+            "vendor: acme\n",
+            "nothing/.gitkeep",
+            "",
             "services.csv",
             "ID;Replicas\nt-1;1\nt-2;2\n",
             "notes.csv",
