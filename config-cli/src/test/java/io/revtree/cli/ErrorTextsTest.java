@@ -26,6 +26,7 @@ class ErrorTextsTest {
     private static final Set<String> OF_THIRD_PARTIES = Set.of(
             "CassandraFaults",
             "ConsulFaults",
+            "CsvTable", // FastCSV
             "EtcdFaults",
             "ErrorReply",
             "JedisChannel",
