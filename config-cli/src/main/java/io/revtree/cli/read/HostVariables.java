@@ -15,8 +15,8 @@ final class HostVariables implements JsonSink {
     private static final String UNSAFE = "__ansible_unsafe";
 
     /** The value in place of a secret. Without any, Ansible would silently take that of the group all, or a default. */
-    private static final JsonPrimitive UNDEFINED = new JsonPrimitive(
-            "{{ undef(hint='revtree has left out a secret, because of --omit-secrets') | mandatory }}");
+    private static final JsonPrimitive UNDEFINED =
+            new JsonPrimitive("{{ undef() | mandatory('revtree has left out a secret, because of --omit-secrets') }}");
 
     /** Ansible evaluates its own passwords for every task, and can ask for a missing one. */
     private static final Pattern LOGIN_PASSWORD = Pattern.compile("ansible_(.*_)?pass(word|phrase)?");
