@@ -58,7 +58,7 @@ public interface JsonSink {
 
     /** Begins another document, whose value follows. Only a sink that {@link #hasDocuments} is asked for that. */
     default void nextDocument() {
-        throw new UnsupportedOperationException();
+        throw new IllegalStateException("this syntax has only one document; ask hasDocuments first");
     }
 
     /**
