@@ -59,7 +59,10 @@ final class RuleTemplate {
                 fill(grant.reveal(), names),
                 fill(grant.approve(), names),
                 grant.branches(),
-                drive);
+                drive,
+                fill(grant.propose(), names),
+                grant.steer(),
+                grant.extend());
     }
 
     private List<String> fill(List<String> patterns, List<String> names) {

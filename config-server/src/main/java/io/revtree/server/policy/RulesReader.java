@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reader for the text of an access file. It finds all mistakes in one pass, unless the text is not YAML. */
@@ -31,9 +32,11 @@ public final class RulesReader {
     private static final String RULE = "{who: [\"token:anna\"], read: [\"/**\"]}";
     private static final String PROTECTION = "{branch: main, paths: [\"/**\"], approvals: 1}";
     private static final String CLAIMS = "{issuer: github, claims: {repository_id: \"123\"}}";
-    private static final List<String> RIGHTS = List.of("read", "write", "reveal", "approve", "drive");
-    private static final List<String> RULE_KEYS =
-            List.of("who", "read", "write", "reveal", "approve", "drive", "branches");
+    private static final List<String> RIGHTS =
+            List.of("read", "write", "propose", "reveal", "approve", "extend", "steer", "drive");
+    private static final List<String> RULE_KEYS = Stream.of(List.of("who"), RIGHTS, List.of("branches"))
+            .flatMap(List::stream)
+            .toList();
     private static final String DRIVE = "{web: [\"/hosts/{name}\"]}";
     private static final Pattern RECONCILER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Pattern APPROVALS = Pattern.compile("[1-9]?[0-9]");
@@ -111,7 +114,10 @@ public final class RulesReader {
                 branches == null
                         ? Grant.ALL_BRANCHES
                         : Value.each(branches.atLeastOne("name a branch, or remove it for all"), RulesReader::branch),
-                drive == null ? Map.of() : drive(drive, check));
+                drive == null ? Map.of() : drive(drive, check),
+                granted(keys.get("propose"), check),
+                granted(keys.get("steer"), RulesReader::reconciler),
+                Boolean.TRUE.equals(Value.optional(keys.get("extend"), RulesReader::extend)));
         boolean isTemplate =
                 drive != null && (!templates.isEmpty() || entries.stream().anyMatch(RulesReader::hasBrace));
         List<Who> callers = entries.stream()
@@ -126,7 +132,7 @@ public final class RulesReader {
                     "branches limits only the right write, which this rule does not grant; the other rights apply to all branches");
         }
         if (rule.problems().reports() == before && RIGHTS.stream().noneMatch(keys::containsKey)) {
-            rule.refuse("the rule grants nothing; add read, write, reveal, approve or drive");
+            rule.refuse("the rule grants nothing; add one of " + String.join(", ", RIGHTS));
         }
         rules.add(new Rule(rule.line(), callers, grant, isTemplate ? new RuleTemplate(templates) : null));
     }
@@ -147,6 +153,22 @@ public final class RulesReader {
             drive.put(name, Value.each(targets.atLeastOne("name its targets, as in " + DRIVE), check));
         });
         return drive;
+    }
+
+    private static String reconciler(String name) {
+        if (!RECONCILER.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "\"" + name + "\" is not the name of a reconciler; list each one, as in steer: [web]");
+        }
+        return name;
+    }
+
+    private static boolean extend(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new IllegalArgumentException("extend is true or false, not " + text
+                    + "; the schema belongs to the whole tree, so it takes no pattern");
+        }
+        return text.equals("true");
     }
 
     private static boolean hasBrace(Value entry) {

@@ -1,5 +1,6 @@
 package io.revtree.service.access;
 
+import static io.revtree.service.bind.Adapter.ADDED;
 import static io.revtree.service.bind.Adapter.LOWER_CASE;
 
 import io.revtree.Region.Extent;
@@ -14,10 +15,12 @@ import io.revtree.service.bind.Bind;
  * @param reveal the share whose secrets may be read plain
  * @param approve the share whose changes may be approved
  * @param protect the share that only a proposal changes
+ * @param propose the share whose changes may be proposed, which includes {@code write}
  */
 public record Allowed(
         @Bind(LOWER_CASE) Extent read,
         @Bind(LOWER_CASE) Extent write,
         @Bind(LOWER_CASE) Extent reveal,
         @Bind(LOWER_CASE) Extent approve,
-        @Bind(LOWER_CASE) Extent protect) {}
+        @Bind(LOWER_CASE) Extent protect,
+        @Bind({LOWER_CASE, ADDED}) Extent propose) {}

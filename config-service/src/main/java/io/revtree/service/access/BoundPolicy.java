@@ -76,7 +76,16 @@ final class BoundPolicy {
         return grants.stream()
                 .map(each -> each.drive().isEmpty()
                         ? each
-                        : new Grant(each.read(), each.write(), each.reveal(), each.approve(), each.branches()))
+                        : new Grant(
+                                each.read(),
+                                each.write(),
+                                each.reveal(),
+                                each.approve(),
+                                each.branches(),
+                                Map.of(),
+                                each.propose(),
+                                each.steer(),
+                                each.extend()))
                 .toList();
     }
 

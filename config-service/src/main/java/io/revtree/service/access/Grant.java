@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  * @param approve the protected nodes whose changes may be approved
  * @param branches the branches on which {@code write} holds; a {@code *} in a name stands for any text
  * @param drive the targets whose calls an agent may fetch and report, by the name of their reconciler
+ * @param propose the nodes that may be read, and whose changes may be proposed
+ * @param steer the names of the reconcilers that may be paused, and whose roll-outs may be steered
+ * @param extend whether the schema may be given further optional fields
  */
 public record Grant(
         List<String> read,
@@ -21,7 +24,10 @@ public record Grant(
         List<String> reveal,
         List<String> approve,
         List<String> branches,
-        Map<String, List<String>> drive) {
+        Map<String, List<String>> drive,
+        List<String> propose,
+        List<String> steer,
+        boolean extend) {
 
     /** The value of {@link #branches} for a rule that holds on all of them. */
     public static final List<String> ALL_BRANCHES = List.of("*");
@@ -35,10 +41,32 @@ public record Grant(
         branches = List.copyOf(branches);
         drive = drive.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> List.copyOf(each.getValue())));
+        propose = List.copyOf(propose);
+        steer = List.copyOf(steer);
     }
 
     /**
-     * Creates a grant without the right to drive.
+     * Creates a grant without the rights to propose, steer and extend.
+     *
+     * @param read the nodes that may be read
+     * @param write the nodes that may be changed and read
+     * @param reveal the nodes whose secrets may be read plain
+     * @param approve the protected nodes whose changes may be approved
+     * @param branches the branches on which {@code write} holds
+     * @param drive the targets whose calls an agent may fetch and report, by the name of their reconciler
+     */
+    public Grant(
+            List<String> read,
+            List<String> write,
+            List<String> reveal,
+            List<String> approve,
+            List<String> branches,
+            Map<String, List<String>> drive) {
+        this(read, write, reveal, approve, branches, drive, List.of(), List.of(), false);
+    }
+
+    /**
+     * Creates a grant without the rights to drive, propose, steer and extend.
      *
      * @param read the nodes that may be read
      * @param write the nodes that may be changed and read

@@ -124,6 +124,25 @@ public final class Permit {
         return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.writable(branch);
     }
 
+    /** Returns the nodes whose changes the caller may propose for a branch. They include those that it may write there. */
+    public Region proposable(String branch) {
+        return rights == null || rights.proposable == Region.NONE || caller.ceiling() == Ceiling.READ
+                ? writable(branch)
+                : rights.proposable.union(writable(branch));
+    }
+
+    /** Returns whether the caller may add optional fields to the schema. */
+    public boolean mayExtend() {
+        return isAdmin() || (caller.ceiling() != Ceiling.READ && grants.stream().anyMatch(Grant::extend));
+    }
+
+    /** Returns whether the caller may pause a reconciler and steer its roll-outs. */
+    public boolean maySteer(String reconciler) {
+        return isAdmin()
+                || (caller.ceiling() != Ceiling.READ
+                        && grants.stream().anyMatch(grant -> grant.steer().contains(reconciler)));
+    }
+
     /** Returns the whole changes of the commits that can still be rolled back on a branch. */
     public Stream<ConfigDiff> waitingChanges(String branch) {
         return access.root().confirmations().unconfirmed().stream()
@@ -239,8 +258,10 @@ public final class Permit {
                 : root.branch(branch).head();
         String judgedAs = judgedAs(branch);
         List<Protected> protections = judgedAs.equals(branch) ? protections(branch) : List.of();
+        Region writable = writable(judgedAs);
+        Region proposable = proposable(judgedAs);
         return paths.stream()
-                .map(path -> allowed(state, writable(judgedAs), protections, path))
+                .map(path -> allowed(state, writable, proposable, protections, path))
                 .toList();
     }
 
@@ -250,7 +271,8 @@ public final class Permit {
                 policy == null ? null : access.root().proposalRecords().targetOf(branch), branch);
     }
 
-    private Allowed allowed(ConfigSnapshot state, Region writable, List<Protected> protections, String path) {
+    private Allowed allowed(
+            ConfigSnapshot state, Region writable, Region proposable, List<Protected> protections, String path) {
         Region.Extent protect = Region.Extent.NONE;
         for (Protected each : protections) {
             Region.Extent own = each.region.extent(state, path);
@@ -264,7 +286,8 @@ public final class Permit {
                 writable.extent(state, path),
                 revealable().extent(state, path),
                 approvable().extent(state, path),
-                protect);
+                protect,
+                proposable.extent(state, path));
     }
 
     /** Returns the reason for which the login may give the caller too few rights, with the remedy; null if none is known. */

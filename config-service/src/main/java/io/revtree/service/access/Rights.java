@@ -15,6 +15,7 @@ final class Rights {
     final Region readable;
     final Region revealable;
     final Region approvable;
+    final Region proposable;
     final boolean writesAnywhere;
 
     private final List<Grant> grants;
@@ -24,7 +25,9 @@ final class Rights {
     Rights(List<Grant> grants, Patterns patterns) {
         this.grants = grants;
         this.patterns = patterns;
-        this.readable = region(grant -> Stream.concat(grant.read().stream(), grant.write().stream()));
+        this.readable = region(
+                grant -> Stream.of(grant.read(), grant.write(), grant.propose()).flatMap(List::stream));
+        this.proposable = region(grant -> grant.propose().stream());
         this.revealable = region(grant -> grant.reveal().stream());
         this.approvable = region(grant -> grant.approve().stream());
         this.writesAnywhere = grants.stream()
