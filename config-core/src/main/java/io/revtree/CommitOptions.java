@@ -212,8 +212,8 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions guardedBy(CommitGuard rights) {
-        Guard.Judge judge = (change, secrets, changesSchema, skipped, rollbacks) ->
-                rights.judge(new GuardedChange(change, secrets, changesSchema, skipped, rollbacks));
+        Guard.Judge judge = (change, secrets, schemaStep, skipped, rollbacks) ->
+                rights.judge(new GuardedChange(change, secrets, schemaStep, skipped, rollbacks));
         return with(copy ->
                 copy.guard = new Guard(rights.visible().set(), judge, rights.note(), rights::upstream, Set.of()));
     }

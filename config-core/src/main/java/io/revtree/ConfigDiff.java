@@ -161,7 +161,7 @@ public final class ConfigDiff {
 
     GuardedChange asChange() {
         return new GuardedChange(
-                states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false, Guard.Rollbacks.NONE);
+                states.effective(whole()), null, states.schemas.step(), path -> false, Guard.Rollbacks.NONE);
     }
 
     /** See {@link io.revtree.internal.bridge.Bridge#forEachHeir}. */

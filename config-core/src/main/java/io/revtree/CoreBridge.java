@@ -15,6 +15,7 @@ import io.revtree.internal.check.gate.ChangeHash;
 import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.extension.SchemaStep;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
@@ -197,6 +198,17 @@ final class CoreBridge implements Bridge {
     @Override
     public CommitGuard.Change asChange(ConfigDiff diff) {
         return diff.asChange();
+    }
+
+    @Override
+    public @Nullable String beyondExtension(CommitGuard.Change change) {
+        return ((GuardedChange) change).beyondExtension();
+    }
+
+    @Override
+    public @Nullable List<SchemaChange> extension(CommitGuard.Change change) {
+        SchemaStep step = ((GuardedChange) change).schemaStep();
+        return step == null || step.beyondExtension() != null ? null : step.summary();
     }
 
     @Override

@@ -6,11 +6,15 @@ import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.SecretRoutes;
 import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.proto.evolution.LackedFields;
+import io.revtree.internal.proto.extension.SchemaStep;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.inherit.EffectiveNode;
+import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.walk.LazyPath;
+import io.revtree.internal.tree.walk.NodeWalk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,15 +33,43 @@ import org.jspecify.annotations.Nullable;
  * The change of a commit as its guard sees it.
  *
  * @param secrets those that heirs can gain; null for none
+ * @param schemaStep null if the author keeps the schema
  * @param skipped the places whose own changes are not held against the author
  */
 record GuardedChange(
         EffectiveChange trees,
         @Nullable TreeSecrets secrets,
-        boolean changesSchema,
+        @Nullable SchemaStep schemaStep,
         Predicate<ConfigPath> skipped,
         Guard.Rollbacks rollbacks)
         implements CommitGuard.Change {
+
+    @Override
+    public boolean changesSchema() {
+        return schemaStep != null;
+    }
+
+    /** A program with newer protos can have stored values under the new numbers, which the extension would bring to the devices. */
+    @Nullable
+    String beyondExtension() {
+        String declared = schemaStep == null ? null : schemaStep.beyondExtension();
+        if (schemaStep == null || declared != null) {
+            return declared;
+        }
+        LackedFields added = new LackedFields(schemaStep.newer(), schemaStep.older());
+        Set<String> stored = new TreeSet<>();
+        new NodeWalk(
+                        trees.after().context().rootType(),
+                        type -> !added.reachableFrom(type.descriptor().getFields())
+                                .isEmpty())
+                .between(null, trees.before(), pair -> {
+                    Node node = Objects.requireNonNull(pair.after());
+                    stored.addAll(added.in(node.type().fullName(), ByteString.copyFrom(node.own())));
+                });
+        return stored.isEmpty()
+                ? null
+                : "adds " + stored.iterator().next() + ", under whose number stored nodes have values";
+    }
 
     @Override
     public @Nullable String firstChange(Region in, Region notIn) {

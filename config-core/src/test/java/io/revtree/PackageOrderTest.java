@@ -43,6 +43,7 @@ class PackageOrderTest {
             "io.revtree.internal.proto.option",
             "io.revtree.internal.proto.schema",
             "io.revtree.internal.proto.evolution",
+            "io.revtree.internal.proto.extension",
             "io.revtree.internal.proto.value",
             "io.revtree.internal.tree.object",
             "io.revtree.internal.tree.prolly",

@@ -42,11 +42,6 @@ import java.util.stream.Stream;
 public final class SchemaDraft {
     private static final int NUMBER_MAX = (1 << 29) - 1;
 
-    /** The numbers that protobuf keeps for itself. */
-    private static final int INTERNAL_FIRST = 19_000;
-
-    private static final int INTERNAL_LAST = 19_999;
-
     private final Schema stored;
     private final Map<String, FileDescriptorProto.Builder> files = new LinkedHashMap<>();
     private final Map<String, DescriptorProto.Builder> messages = new HashMap<>();
@@ -111,7 +106,7 @@ public final class SchemaDraft {
                 .orElse(0);
         // A gap is the last resort, since the owner may have left it on purpose.
         int[] numbers = IntStream.concat(IntStream.rangeClosed(last + 1, NUMBER_MAX), IntStream.range(1, last))
-                .filter(number -> isFree(type, number))
+                .filter(number -> Bridge.isFree(stored, type, number))
                 .limit(count)
                 .toArray();
         if (numbers.length < count) {
@@ -165,14 +160,6 @@ public final class SchemaDraft {
                     });
                 });
         return names.stream().map(InferredNames::folded).collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private boolean isFree(Descriptor type, int number) {
-        return !type.isReservedNumber(number)
-                && !type.isExtensionNumber(number)
-                && type.findFieldByNumber(number) == null
-                && (number < INTERNAL_FIRST || number > INTERNAL_LAST)
-                && !Bridge.frees(stored, type, number);
     }
 
     private void add(

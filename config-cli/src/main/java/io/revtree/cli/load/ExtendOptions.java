@@ -22,7 +22,7 @@ final class ExtendOptions {
     @Option(
             names = "--extend",
             description =
-                    "Add to the schema what the input needs, in the same commit. Through a server, that needs the role admin.")
+                    "Add to the schema what the input needs, in the same commit. Through a server, that needs the right extend.")
     private boolean isGiven;
 
     @Option(

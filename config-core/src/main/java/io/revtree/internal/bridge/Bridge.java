@@ -1,5 +1,6 @@
 package io.revtree.internal.bridge;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -27,6 +28,8 @@ import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SchemaHazards;
 import io.revtree.internal.proto.evolution.SchemaMigration;
+import io.revtree.internal.proto.extension.Renumbering;
+import io.revtree.internal.proto.extension.SchemaStep;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ChangedLeaf;
@@ -130,9 +133,24 @@ public interface Bridge {
         return Listing.linesIn(rollback.message());
     }
 
-    /** Returns whether a migration has freed a number of a stored message. */
-    static boolean frees(Schema schema, Descriptor type, int number) {
-        return CORE.compiled(schema).migrations().frees(type, number);
+    /** Returns whether a new field of a stored message can have a number. */
+    static boolean isFree(Schema schema, Descriptor type, int number) {
+        return CORE.compiled(schema).isFree(type, number);
+    }
+
+    /** See {@link SchemaStep#beyondExtension}. */
+    static @Nullable String beyondExtension(Schema older, Schema newer) {
+        return new SchemaStep(CORE.compiled(older), CORE.compiled(newer)).beyondExtension();
+    }
+
+    /** See {@link SchemaStep#hasNewSecret}. */
+    static boolean hasNewSecret(Schema older, Schema newer, Message message) {
+        return new SchemaStep(CORE.compiled(older), CORE.compiled(newer)).hasNewSecret(message);
+    }
+
+    /** See {@link Renumbering#onto}. */
+    static FileDescriptorSet renumbered(Schema older, Schema extended, Schema target) {
+        return Renumbering.onto(new SchemaStep(CORE.compiled(older), CORE.compiled(extended)), CORE.compiled(target));
     }
 
     /** Returns whether a stored schema has migrations. */
@@ -310,6 +328,14 @@ public interface Bridge {
 
     /** Returns all places of a region that {@link CommitGuard.Change#firstEffectiveChange} can find, in a change that the core has made. */
     Collection<ChangedPlace> places(CommitGuard.Change change, Region in);
+
+    /** Does the same as {@link SchemaStep#beyondExtension} for such a change, and also reads the stored nodes for values of the new fields. */
+    @Nullable
+    String beyondExtension(CommitGuard.Change change);
+
+    /** Returns the lines for the reviewer of such a change if its schema is an extension; otherwise null. */
+    @Nullable
+    List<SchemaChange> extension(CommitGuard.Change change);
 
     /** Returns a digest of the effective values before such a change: those of the changed heirs, and those at and below some paths. */
     String inputsDigest(CommitGuard.Change change, List<String> reads);

@@ -148,8 +148,8 @@ public final class GrpcHandler extends Handler.Wrapper {
 
     /** Returns the greatest size of a message. A caller who may not write gets room for a large one only to plan. */
     private int bytesMax(String method, Permit permit) {
-        boolean mayWrite = permit.writesAnywhere();
-        boolean isSchema = permit.isAdmin() && method.equals(TreeMethods.CHANGE_SCHEMA);
+        boolean mayWrite = permit.proposesAnywhere();
+        boolean isSchema = permit.mayExtend() && method.equals(TreeMethods.CHANGE_SCHEMA);
         if (isSchema || (mayWrite ? TreeMethods.WITH_NODES.contains(method) : method.equals(TreeMethods.PLAN))) {
             return limits.body().bytesMax();
         }

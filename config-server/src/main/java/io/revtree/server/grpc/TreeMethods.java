@@ -106,7 +106,7 @@ final class TreeMethods {
                 write("CherryPick", MergeRequest.parser(), Writes::cherryPick),
                 write(Role.READ, "Plan", ApplyRequest.parser(), (call, request) -> Writes.apply(call, request, true)),
                 write("Apply", ApplyRequest.parser(), (call, request) -> Writes.apply(call, request, false)),
-                write(Role.ADMIN, "ChangeSchema", ChangeSchemaRequest.parser(), Writes::changeSchema),
+                write(Role.WRITE, "ChangeSchema", ChangeSchemaRequest.parser(), Writes::changeSchema),
                 write("Seal", SealRequest.parser(), Writes::seal),
                 write("SetTag", SetRefRequest.parser(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.parser(), Writes.deleting(RefKind.TAG)),

@@ -105,6 +105,7 @@ final class Writes {
     }
 
     static ChangeSchemaResponse changeSchema(Exchange call, ChangeSchemaRequest request) {
+        call.admission().permit().requireSchemaChange(() -> null); // before the files are compiled
         return withOptions(call, request, false, (head, options) -> {
             SchemaWrite write = SchemaWrite.of(
                     head.schema(),

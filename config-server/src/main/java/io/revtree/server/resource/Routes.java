@@ -69,7 +69,7 @@ public final class Routes {
                 new Route("GET", "/v1/violations", READ, RulesResource::violations),
                 new Route("GET", "/v1/references", READ, RulesResource::references),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),
-                new Route("POST", "/v1/schema", ADMIN, SchemaWriteResource::reply),
+                new Route("POST", "/v1/schema", WRITE, SchemaWriteResource::reply),
                 new Route("POST", "/v1/parse", WRITE, ValueResource::parse),
                 new Route("POST", "/v1/seal", WRITE, ValueResource::seal),
                 new Route("GET", "/v1/log", READ, HistoryResource::log),

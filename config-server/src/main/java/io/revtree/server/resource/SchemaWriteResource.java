@@ -29,6 +29,7 @@ final class SchemaWriteResource {
     private SchemaWriteResource() {}
 
     static Reply reply(HttpCall call) {
+        call.permit().requireSchemaChange(() -> null); // before the files are compiled
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
         body.refuseOthers(
                 "files", "root", "replaces_key", "migration", "edits", "base", "message", "decisions", "input");

@@ -39,6 +39,7 @@ public final class ServerResource {
             out.name("has_rights").value(permit.readable() != Region.NONE);
             out.name("reads_all").value(permit.readsAll());
             out.name("can_write").value(permit.writesAnywhere());
+            out.name("can_propose").value(permit.proposesAnywhere());
             out.name("can_reveal").value(call.tree().canReveal());
             out.name("session").value(Sessions.isInSession(call.request()));
             out.name("branch").value(call.tree().branch());

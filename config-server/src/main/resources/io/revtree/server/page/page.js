@@ -340,7 +340,7 @@ function frame(url, content) {
               >`
         }
         <span title=${caller ? `Role: ${caller.role}` : nothing}
-          >${caller?.name}${caller?.has_rights && !caller.can_write ? ' · read only' : ''}</span
+          >${caller?.name}${caller?.has_rights && !caller.can_propose ? ' · read only' : ''}</span
         >
         ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
       >

@@ -1,6 +1,5 @@
 package io.revtree.service.access;
 
-import static io.revtree.service.bind.Adapter.ADDED;
 import static io.revtree.service.bind.Adapter.LOWER_CASE;
 
 import io.revtree.Region.Extent;
@@ -23,4 +22,4 @@ public record Allowed(
         @Bind(LOWER_CASE) Extent reveal,
         @Bind(LOWER_CASE) Extent approve,
         @Bind(LOWER_CASE) Extent protect,
-        @Bind({LOWER_CASE, ADDED}) Extent propose) {}
+        @Bind(LOWER_CASE) Extent propose) {}

@@ -15,6 +15,7 @@ import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,28 @@ public final class Permit {
         return isAdmin() || (caller.ceiling() != Ceiling.READ && grants.stream().anyMatch(Grant::extend));
     }
 
+    /**
+     * Refuses a change of the schema that the caller may not make.
+     *
+     * @param beyondExtension returns what the change does besides adding optional fields; null if it does nothing else
+     */
+    public void requireSchemaChange(Supplier<@Nullable String> beyondExtension) {
+        if (!isByRules()) {
+            requireAdmin("change the schema");
+        } else if (!mayExtend()) {
+            throw RequestException.forbidden(
+                    caller.name() + " may not change the schema; ask an admin for the right extend,"
+                            + " which allows new optional fields, or to make this change");
+        } else {
+            String obstacle = beyondExtension.get();
+            if (obstacle != null) {
+                throw RequestException.forbidden(
+                        "the right extend allows only new optional fields, and this change of the schema " + obstacle
+                                + "; ask an admin to make it");
+            }
+        }
+    }
+
     /** Returns whether the caller may pause a reconciler and steer its roll-outs. */
     public boolean maySteer(String reconciler) {
         return isAdmin()
@@ -159,6 +182,11 @@ public final class Permit {
     /** Returns whether the caller may change anything on any branch. */
     public boolean writesAnywhere() {
         return caller.ceiling() != Ceiling.READ && (rights == null || rights.writesAnywhere);
+    }
+
+    /** Returns whether the caller may write or propose anything. */
+    public boolean proposesAnywhere() {
+        return writesAnywhere() || proposable(servedBranch()) != Region.NONE;
     }
 
     /** Returns the nodes whose secrets the caller may read plain, where it may read them at all. */
@@ -320,7 +348,12 @@ public final class Permit {
 
     /** Returns the refusal of an action for which the caller has no rule. */
     public RequestException refusal(String action) {
+        return refusal(action, "");
+    }
+
+    /** Does the same for an action that does not tell which right it needs. */
+    public RequestException refusal(String action, String right) {
         return RequestException.forbidden(caller.name() + " may not " + action + "; "
-                + Objects.requireNonNullElse(warning(), "ask an admin for the right"));
+                + Objects.requireNonNullElse(warning(), ("ask an admin for the right " + right).strip()));
     }
 }

@@ -23,9 +23,12 @@ public record FolderRights(ConfigRoot root, Permit permit, ConfigSnapshot state)
         checkCovered(patterns, permit.readable(), "read", "");
     }
 
-    /** Refuses to record a folder unless the caller may write all that its patterns cover, and all that its present records do. */
-    public void checkWrite(String name, List<String> patterns, String branch) {
-        Region writable = permit.writable(branch);
+    /**
+     * Refuses to record a folder unless the caller may change all that its patterns cover, and all that its present records do.
+     *
+     * @param writable the nodes that the caller may write or, for a proposal, propose
+     */
+    public void checkWrite(String name, List<String> patterns, String branch, Region writable) {
         checkCovered(patterns, writable, "write", " on branch '" + branch + "'");
         if (writable != Region.ALL
                 && firstLacking(root.folders().patterns(name, state.commit().id()), writable) != null) {
@@ -40,7 +43,7 @@ public record FolderRights(ConfigRoot root, Permit permit, ConfigSnapshot state)
      */
     public void checkExport(String name, ConfigSnapshot exported, List<String> patterns, List<String> previous) {
         if (permit.isByRules()) {
-            checkWrite(name, patterns, root.name());
+            checkWrite(name, patterns, root.name(), permit.writable(root.name()));
         }
         Set<String> known =
                 Set.copyOf(root.folders().patterns(name, exported.commit().id()));
@@ -61,7 +64,7 @@ public record FolderRights(ConfigRoot root, Permit permit, ConfigSnapshot state)
         if (lacking != null) {
             throw RequestException.forbidden(permit.caller().name() + " may not " + right
                     + " everything that the folder's pattern " + lacking + " covers" + where
-                    + "; narrow its patterns in revtree.yaml, or ask an admin for the right");
+                    + "; narrow its patterns in revtree.yaml, or ask an admin for the right " + right);
         }
     }
 

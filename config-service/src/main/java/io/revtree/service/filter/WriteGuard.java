@@ -15,13 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param branch the branch whose rights and protections hold
  * @param passage the way past protections
  * @param written the branch that gets the commits; another one only if it belongs to a proposal
+ * @param proposes whether the commit only opens a proposal, for which the right {@code propose} suffices. Amending one needs {@code write},
+ *     so that a caller with less cannot exchange the change between another's review and landing
  */
-public record WriteGuard(Permit permit, String branch, Passage passage, String written) implements CommitGuard {
+public record WriteGuard(Permit permit, String branch, Passage passage, String written, boolean proposes)
+        implements CommitGuard {
     private static final String HIDDEN = "a part of the tree that it may not read";
 
-    /** Creates the guard of a branch that has its own rights. */
-    public WriteGuard(Permit permit, String branch, Passage passage) {
-        this(permit, branch, passage, branch);
+    /** Returns the guard of a proposal's landing. */
+    public static WriteGuard ofLanding(Permit permit, String branch) {
+        return new WriteGuard(permit, branch, Passage.PROPOSAL, branch, false);
+    }
+
+    /** Returns the nodes that the commits may change. */
+    public Region granted() {
+        return proposes ? permit.proposable(branch) : permit.writable(branch);
     }
 
     /**
@@ -33,8 +41,8 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         if (passage == Passage.OVERRIDE) {
             permit.requireAdmin("override a protection");
         }
-        if (permit.writable(branch) == Region.NONE) {
-            throw permit.refusal("write on " + where());
+        if (granted() == Region.NONE) {
+            throw refusal("write on " + where(), permit.proposable(branch) != Region.NONE);
         }
         return permit.hasPolicy() ? CommitOptions.standard().guardedBy(this) : CommitOptions.standard();
     }
@@ -42,13 +50,14 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
     @Override
     public void judge(Change change) {
         if (change.changesSchema()) {
-            permit.requireAdmin("change the schema");
+            permit.requireSchemaChange(() -> Bridge.CORE.beyondExtension(change));
         }
-        Region writable = permit.writable(branch);
-        if (change.firstChange(Region.ALL, writable) != null) {
-            String path = change.firstChange(permit.readable(), writable);
-            throw permit.refusal(
-                    path == null ? "make this change, which reaches " + HIDDEN : "change " + path + " on " + where());
+        Region granted = granted();
+        if (change.firstChange(Region.ALL, granted) != null) {
+            String path = change.firstChange(permit.readable(), granted);
+            throw refusal(
+                    path == null ? "make this change, which reaches " + HIDDEN : "change " + path + " on " + where(),
+                    change.firstChange(Region.ALL, permit.proposable(branch)) == null);
         }
         if (permit.isByRules()) {
             checkLayers(change);
@@ -58,6 +67,22 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
             permit.protections(branch).forEach(each -> checkProtection(change, each.region()));
             checkRollbacks(change);
         }
+    }
+
+    /** @param isProposable whether the caller could propose the refused change */
+    private RequestException refusal(String action, boolean isProposable) {
+        String lack = permit.caller().name() + " may not " + action;
+        if (isProposable && passage == Passage.DIRECT) {
+            return new RequestException(
+                    RequestException.Reason.PROTECTED,
+                    lack + " without the right write; propose the change for a review");
+        } else if (isProposable) {
+            return RequestException.forbidden(lack + " without the right write; "
+                    + (written.equals(branch)
+                            ? "ask somebody who has it to land the proposal"
+                            : "reject the proposal, and propose the new change"));
+        }
+        return permit.refusal(action, proposes ? "propose or write" : "write");
     }
 
     /** Refuses a change after which a rollback would change a protected node beyond what was reviewed. No approval lifts that. */

@@ -21,7 +21,7 @@ public final class RequestException extends ConfigException {
         NOTHING_TO_UNDO(FaultKind.CONFLICT),
         /** The caller lacks a right. */
         FORBIDDEN(FaultKind.REFUSED),
-        /** The change must be proposed, since it reaches a protected path. */
+        /** The change must be proposed, since it reaches a protected path, or one that the caller may only propose. */
         PROTECTED(FaultKind.REFUSED),
         /** The change has a conflict that the caller may not read. */
         HIDDEN_CONFLICT(FaultKind.CONFLICT),

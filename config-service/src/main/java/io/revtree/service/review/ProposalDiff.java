@@ -9,6 +9,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.NoCommonAncestorException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
@@ -122,8 +123,17 @@ record ProposalDiff(
             return none;
         }
         ConfigDiff shown = filter.diff(whole);
-        return none.showing(
-                new FirstChanges(shown.changes(changesMax), shown.count(), shown.schemaChanges(), shown.moves()));
+        return none.showing(new FirstChanges(
+                shown.changes(changesMax),
+                shown.count(),
+                schemaLines(Bridge.CORE.asChange(whole), shown.schemaChanges()),
+                shown.moves()));
+    }
+
+    /** Returns the changes of the schema for a review: a line for each variable of an extension, and otherwise every detail. */
+    static List<SchemaChange> schemaLines(CommitGuard.Change change, List<SchemaChange> details) {
+        List<SchemaChange> summary = details.isEmpty() ? null : Bridge.CORE.extension(change);
+        return summary == null || summary.isEmpty() ? details : summary;
     }
 
     /** Returns the commits between the base and the head. */

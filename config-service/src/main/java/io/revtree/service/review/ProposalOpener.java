@@ -52,12 +52,16 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 : permit;
     }
 
-    /** Returns the guard of commits to a branch. One that was made for a proposal has the rights of its target, and no protection. */
-    public static WriteGuard guard(Permit permit, String branch, Passage passage) {
+    /**
+     * Returns the guard of commits to a branch. One that was made for a proposal has the rights of its target, and no protection.
+     *
+     * @param opens whether the commit is the one for which that branch was made
+     */
+    public static WriteGuard guard(Permit permit, String branch, Passage passage, boolean opens) {
         String target = permit.judgedAs(branch);
         return target.equals(branch)
-                ? new WriteGuard(permit, branch, passage)
-                : new WriteGuard(permit, target, passage == Passage.DIRECT ? Passage.PROPOSAL : passage, branch);
+                ? new WriteGuard(permit, branch, passage, branch, passage == Passage.PROPOSAL)
+                : new WriteGuard(permit, target, passage == Passage.DIRECT ? Passage.PROPOSAL : passage, branch, opens);
     }
 
     Proposal ofBranch(String branch, String into, String title, @Nullable Deadline deadline) {
@@ -68,7 +72,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
             throw RequestException.malformed(
                     "branch '" + branch + "' cannot be merged into itself; name the branch that has the change");
         } else if (permit.writable(permit.judgedAs(branch)) == Region.NONE) {
-            throw permit.refusal("propose branch '" + branch + "', on which it may not write");
+            throw permit.refusal("propose branch '" + branch + "', on which it may not write", "write");
         }
         Entry.Builder entry = entry(into, deadline);
         CommitId head = root.branch(branch).refresh().commit().id();

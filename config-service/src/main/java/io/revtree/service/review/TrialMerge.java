@@ -14,7 +14,9 @@ import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.Region;
 import io.revtree.RuleViolationException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -27,7 +29,6 @@ import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.AdviceCode;
-import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
@@ -134,7 +135,12 @@ final class TrialMerge {
             if (!OF_PROPOSAL.contains(RequestException.kindOf(e))) {
                 throw e;
             }
-            return e;
+            return e instanceof SchemaMismatchException
+                            && Bridge.CORE.extension(view.diff().forRights(root)) != null
+                    ? StoredProposals.conflict("the schema of branch '" + entry.getInto()
+                            + "' has changed, so the new fields of proposal " + entry.getId()
+                            + " need other numbers; its proposer can run revtree propose --anew " + entry.getId())
+                    : e;
         }
         CommitGuard.Change own =
                 Objects.requireNonNullElseGet(seen.get(), () -> view.diff().forRights(root));
@@ -223,7 +229,7 @@ final class TrialMerge {
     }
 
     private WriteGuard guard() {
-        return new WriteGuard(permit, entry.getInto(), Passage.PROPOSAL);
+        return WriteGuard.ofLanding(permit, entry.getInto());
     }
 
     private void checkChange(@Nullable ChangeId expect) {
@@ -275,7 +281,7 @@ final class TrialMerge {
                 preview.violations(),
                 preview.violationCount(),
                 preview.changeId(),
-                preview.schemaChanges(),
+                ProposalDiff.schemaLines(change, preview.schemaChanges()),
                 preview.moves()));
     }
 

@@ -58,9 +58,9 @@ final class EditRun implements Consumer<ConfigTransaction> {
         this.codec = codec;
     }
 
-    /** Returns the run of an admin's edits that have the types of a newer schema. */
-    static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgraded) {
-        EditRun run = new EditRun(request, head, type -> upgraded, UpgradedState.codecOf(upgraded), Region.ALL);
+    /** Returns the run of edits that have the types of a newer schema. */
+    static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgraded, Region visible) {
+        EditRun run = new EditRun(request, head, type -> upgraded, UpgradedState.codecOf(upgraded), visible);
         run.upgraded = upgraded;
         return run;
     }

@@ -33,6 +33,7 @@ import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.NamedPaths;
 import io.revtree.service.filter.PreviewProbe;
 import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -73,9 +74,19 @@ final class RootHead extends SnapshotState implements TreeHead {
 
     private final RootService service;
 
-    RootHead(ConfigRoot root, ConfigBranch branch, JsonCodec codec, ReadFilter filter, RootService service) {
+    /** Whether the branch was just made for a proposal, whose first commit this head makes. */
+    private final boolean opensProposal;
+
+    RootHead(
+            ConfigRoot root,
+            ConfigBranch branch,
+            JsonCodec codec,
+            ReadFilter filter,
+            RootService service,
+            boolean opensProposal) {
         super(root, branch.refresh(), codec, filter);
         this.service = service;
+        this.opensProposal = opensProposal;
         this.results = new WriteResults(filter, snapshot);
         this.branch = branch;
     }
@@ -102,10 +113,11 @@ final class RootHead extends SnapshotState implements TreeHead {
             throw RequestException.malformed(
                     "a folder cannot be proposed with a deadline, since its base would be lost; leave out the proposal or the deadline");
         }
-        CommitOptions rights = guard(options);
+        WriteGuard guard = guard(options);
+        CommitOptions rights = guard.options();
         FolderRights folders = new FolderRights(root, filter.permit(), snapshot);
         folders.checkRead(folder.patterns());
-        folders.checkWrite(folder.name(), folder.patterns(), rightsBranch());
+        folders.checkWrite(folder.name(), folder.patterns(), guard.branch(), guard.granted());
         return isProposing(options)
                 ? proposeFolder(folder, how, options, progress)
                 : Advising.unlessFailing(
@@ -152,18 +164,28 @@ final class RootHead extends SnapshotState implements TreeHead {
                         branch(),
                         snapshot.commit().id(),
                         options,
-                        (name, own) -> write.apply(name.equals(branch()) ? this : service.branchHead(name), own));
+                        (name, own) -> write.apply(name.equals(branch()) ? this : service.branchHead(name, true), own));
     }
 
     @Override
     public SchemaOutcome changeSchema(SchemaWrite write, WriteOptions options, LongConsumer progress) {
-        filter.permit().requireAdmin("change the schema");
-        SchemaCommit commit = new SchemaCommit(root, schema(), write, options, progress);
+        // The guard judges the commit too, but rules and migrations should not even be compiled for a caller without
+        // the right.
+        filter.permit()
+                .requireSchemaChange(() -> write.migration() != null
+                        ? "is a migration"
+                        : Bridge.beyondExtension(schema(), schema().upgradedTo(write.schema())));
+        if (write.edits() != null) {
+            new NamedPaths(filter, snapshot, type -> write.schema()).check(write.edits());
+        }
+        SchemaCommit commit = new SchemaCommit(root, filter.permit(), schema(), write, options, progress);
         BiFunction<RootHead, WriteOptions, Outcome> run = (head, own) -> {
             PreviewProbe probe = new PreviewProbe(root, filter);
-            ConfigBranch target = head.target(head.guard(own), own).with(probe.options());
-            Outcome outcome = commit.run(target, own, head::end);
-            return head.advising(target).ofSchema(commit.asked(), outcome, probe, own);
+            ConfigBranch target = head.target(head.guard(own).options(), own).with(probe.options());
+            return head.results.of(() -> {
+                Outcome outcome = commit.run(target, own, head::end);
+                return head.advising(target).ofSchema(commit.asked(), outcome, probe, own);
+            });
         };
         return commit.reporting(
                 isProposing(options)
@@ -178,10 +200,10 @@ final class RootHead extends SnapshotState implements TreeHead {
         }
         if (filter.permit().isByRules()
                 && !filter.permit()
-                        .writable(rightsBranch())
+                        .proposable(filter.permit().judgedAs(branch()))
                         .extent(snapshot, path)
                         .hasPlace()) {
-            throw filter.permit().refusal("seal a value for " + path);
+            throw filter.permit().refusal("seal a value for " + path, "propose or write");
         }
         String text = NodeValues.checked(() -> snapshot.seal(path, field.toString(), plain));
         return SecretField.isBytes(this, path, field)
@@ -195,7 +217,7 @@ final class RootHead extends SnapshotState implements TreeHead {
                 && !(options.isDryRun() && write instanceof Write.Edits edits && edits.base() != null)) {
             throw RequestException.malformed("result needs base and dry_run; give both");
         }
-        CommitOptions rights = guard(options);
+        CommitOptions rights = guard(options).options();
         if (isProposing(options)) {
             return propose(options, (head, own) -> head.write(write, own));
         }
@@ -223,15 +245,9 @@ final class RootHead extends SnapshotState implements TreeHead {
                 edits, snapshot, this::schemaOf, codec, filter.permit().readable());
     }
 
-    private CommitOptions guard(WriteOptions options) {
+    private WriteGuard guard(WriteOptions options) {
         ProposalBranches.check(root, filter.permit(), branch());
-        return ProposalOpener.guard(filter.permit(), branch(), options.passage())
-                .options();
-    }
-
-    /** Returns the branch whose rights hold on this one. */
-    private String rightsBranch() {
-        return ProposalOpener.guard(filter.permit(), branch(), Passage.DIRECT).branch();
+        return ProposalOpener.guard(filter.permit(), branch(), options.passage(), opensProposal);
     }
 
     private ConfigBranch target(CommitOptions rights, WriteOptions options) {

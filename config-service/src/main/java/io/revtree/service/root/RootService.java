@@ -153,7 +153,11 @@ public final class RootService implements TreeService {
     }
 
     RootHead branchHead(@Nullable String branch) {
-        return new RootHead(root, branch(branch).with(options), codec, filter, this);
+        return branchHead(branch, false);
+    }
+
+    RootHead branchHead(@Nullable String branch, boolean opensProposal) {
+        return new RootHead(root, branch(branch).with(options), codec, filter, this, opensProposal);
     }
 
     @Override

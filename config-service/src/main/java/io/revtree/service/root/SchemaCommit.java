@@ -19,6 +19,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.SchemaOutcome;
 import io.revtree.service.SchemaReport;
 import io.revtree.service.SchemaReport.RememberedFolder;
+import io.revtree.service.access.Permit;
 import io.revtree.service.advice.Intent;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.SchemaWrite;
@@ -46,6 +47,7 @@ final class SchemaCommit {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaCommit.class);
 
     private final ConfigRoot root;
+    private final Permit permit;
     private final Schema stored;
     private final SchemaWrite write;
     private final WriteOptions request;
@@ -57,7 +59,13 @@ final class SchemaCommit {
     private List<String> warnings = List.of();
     private @Nullable String refusal;
 
-    SchemaCommit(ConfigRoot root, Schema stored, SchemaWrite write, WriteOptions request, LongConsumer progress) {
+    SchemaCommit(
+            ConfigRoot root,
+            Permit permit,
+            Schema stored,
+            SchemaWrite write,
+            WriteOptions request,
+            LongConsumer progress) {
         if (request.deadline() != null) {
             throw RequestException.malformed(
                     "a change of the schema cannot be rolled back, so it takes no deadline; leave out confirm_within");
@@ -66,6 +74,7 @@ final class SchemaCommit {
             throw RequestException.malformed("a change of the schema merges nothing; leave out take, onto and result");
         }
         this.root = root;
+        this.permit = permit;
         this.stored = stored;
         this.write = write;
         this.request = request;
@@ -89,7 +98,8 @@ final class SchemaCommit {
             }
             try (ConfigTransaction transaction =
                     Bridge.CORE.beginUpgrade(target, Objects.requireNonNull(edits.base()), write.schema())) {
-                EditRun.ofUpgrade(edits, target.refresh(), result).accept(transaction);
+                EditRun.ofUpgrade(edits, target.refresh().within(permit.readable()), result, permit.readable())
+                        .accept(transaction);
                 return end.apply(transaction, options);
             }
         }
@@ -147,7 +157,9 @@ final class SchemaCommit {
     /** Returns the outcome of the request with the findings of the last run. */
     SchemaOutcome reporting(Outcome outcome) {
         Commit commit = outcome.commit();
-        List<RememberedFolder> folders = commit == null || outcome.proposal() != null ? List.of() : folders(commit);
+        // The patterns of a folder can name hidden nodes.
+        List<RememberedFolder> folders =
+                commit == null || outcome.proposal() != null || !permit.readsAll() ? List.of() : folders(commit);
         return new SchemaOutcome(outcome, result, new SchemaReport(converted, dropped, refusal, folders, warnings));
     }
 

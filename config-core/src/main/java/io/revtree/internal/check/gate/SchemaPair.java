@@ -2,6 +2,7 @@ package io.revtree.internal.check.gate;
 
 import io.revtree.SchemaChange;
 import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.extension.SchemaStep;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.Moves;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schemas before and after a change, which tell a reviewer more than its nodes do.
@@ -33,6 +35,11 @@ public record SchemaPair(Function<BlobId, TreeSchema> schemas, BlobId before, Bl
                 : changes.stream()
                         .sorted(Comparator.comparing(change -> !change.weakens()))
                         .toList();
+    }
+
+    /** Returns the two schemas; null if they are the same. */
+    public @Nullable SchemaStep step() {
+        return before.equals(after) ? null : new SchemaStep(schemas.apply(before), schemas.apply(after));
     }
 
     public boolean inherits() {

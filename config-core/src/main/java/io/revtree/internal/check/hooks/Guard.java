@@ -2,6 +2,7 @@ package io.revtree.internal.check.hooks;
 
 import io.revtree.ConfigPath;
 import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.proto.extension.SchemaStep;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.NodeSet;
@@ -30,12 +31,13 @@ public record Guard(
          * Judges the change between two hashed trees of one context.
          *
          * @param secrets those that heirs can gain; null for none
+         * @param schemaStep null if the author keeps the schema
          * @param skipped the places whose own changes do not count
          */
         void judge(
                 EffectiveChange change,
                 @Nullable TreeSecrets secrets,
-                boolean changesSchema,
+                @Nullable SchemaStep schemaStep,
                 Predicate<ConfigPath> skipped,
                 Rollbacks rollbacks);
     }
@@ -59,18 +61,22 @@ public record Guard(
 
     /** Judges the whole change of a commit. */
     public void judgeCommit(
-            EffectiveChange change, @Nullable TreeSecrets secrets, boolean changesSchema, Rollbacks rollbacks) {
-        judge.judge(change, secrets, changesSchema, ofHooks::contains, rollbacks);
+            EffectiveChange change,
+            @Nullable TreeSecrets secrets,
+            @Nullable SchemaStep schemaStep,
+            Rollbacks rollbacks) {
+        judge.judge(change, secrets, schemaStep, ofHooks::contains, rollbacks);
     }
 
     /** Judges one edit of a transaction, which before hooks are about to see. */
     public void judgeEdit(Tree before, Tree after) {
-        judgeOwnValues(before, after, false, path -> false);
+        judgeOwnValues(before, after, null, path -> false);
     }
 
     /** Judges a part of a change, whose heirs are judged with the whole. */
-    public void judgeOwnValues(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped) {
-        judge.judge(new EffectiveChange(before, after, null, null), null, changesSchema, skipped, Rollbacks.NONE);
+    public void judgeOwnValues(
+            Tree before, Tree after, @Nullable SchemaStep schemaStep, Predicate<ConfigPath> skipped) {
+        judge.judge(new EffectiveChange(before, after, null, null), null, schemaStep, skipped, Rollbacks.NONE);
     }
 
     /** Notes what before hooks have made of an edit. */

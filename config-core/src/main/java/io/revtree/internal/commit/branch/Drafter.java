@@ -182,7 +182,13 @@ final class Drafter {
             judge(guard, repository.schemas().pair(own, brought), was, now, changesSchema, rollbacks.apply(brought));
             return update.with(after);
         }
-        guard.judgeOwnValues(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
+        guard.judgeOwnValues(
+                was,
+                now,
+                changesSchema && !catchUp.bringsSchema(own, brought)
+                        ? repository.schemas().pair(own, brought).step()
+                        : null,
+                catchUp.places(was, now));
         return new BranchUpdate.Merge(
                 after, merged, update instanceof BranchUpdate.Merge merge ? merge.schema() : null, true);
     }
@@ -200,7 +206,10 @@ final class Drafter {
                 .rules()
                 .effective(schemas, before, after, landed.get().tree());
         guard.judgeCommit(
-                change, change.inherits() ? repository.secrets().of(schemas.after()) : null, changesSchema, rollbacks);
+                change,
+                change.inherits() ? repository.secrets().of(schemas.after()) : null,
+                changesSchema ? schemas.step() : null,
+                rollbacks);
     }
 
     /** Returns the schema that an update brings to a head with another one. */

@@ -282,6 +282,15 @@ public final class TreeSchema {
         return migrations;
     }
 
+    /** Returns whether a new field of one of this schema's messages can have a number. */
+    public boolean isFree(Descriptor type, int number) {
+        return !type.isReservedNumber(number)
+                && !type.isExtensionNumber(number)
+                && type.findFieldByNumber(number) == null
+                && (number < 19_000 || number > 19_999) // protobuf keeps these for itself
+                && !migrations.frees(type, number);
+    }
+
     /** Returns the removal of the values that the migrations have dropped. */
     public RemovedValues removedValues() {
         RemovedValues made = removedValues;

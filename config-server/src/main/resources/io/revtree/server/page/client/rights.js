@@ -6,7 +6,7 @@ import * as places from './places.js';
 const CHILDREN_MAX = 50;
 
 /** @type {Rights} */
-const NONE = {read: 'none', write: 'none', reveal: 'none', protect: 'none'};
+const NONE = {read: 'none', write: 'none', propose: 'none', reveal: 'none', protect: 'none'};
 
 /** @type {RightsAnswer} */
 const NOTHING = {may_write_branch: false, may_manage_branch: false, may_tag: false, rights: NONE, children: {}};
@@ -27,16 +27,23 @@ export const forgetRights = () => answers.clear();
 export const covers = (extent) => extent === 'node' || extent === 'all';
 
 /**
+ * Returns whether a change of a place must be proposed, because the place is protected or the user lacks the right to write it.
+ * @param {Rights} rights
+ */
+export const needsReview = ({protect, write, propose}) => covers(protect) || (covers(propose) && !covers(write));
+
+/**
  * Returns the rights on a server without a policy, where they are the same at every place.
  * @param {Caller} caller
  * @returns {RightsAnswer}
  */
 function byRole({can_write, can_reveal}) {
+  const write = can_write ? 'all' : 'none';
   return {
     may_write_branch: can_write,
     may_manage_branch: can_write,
     may_tag: can_write,
-    rights: {read: 'all', write: can_write ? 'all' : 'none', reveal: can_reveal ? 'all' : 'none', protect: 'none'},
+    rights: {read: 'all', write, propose: write, reveal: can_reveal ? 'all' : 'none', protect: 'none'},
     children: {},
   };
 }
@@ -107,7 +114,7 @@ export async function rightsAtEach(page, paths, branch = page.branch) {
 }
 
 /**
- * Returns whether the user may write the places of all changes, as reverting them requires.
+ * Returns whether the user may write the places of all changes or propose that, as reverting them requires.
  * @param {Page} page
  * @param {{path: string}[]} changes
  */
@@ -115,7 +122,7 @@ export async function mayWriteAll(page, changes, branch = page.branch) {
   if (!page.caller.has_rules) return page.caller.can_write;
   const paths = changes.map(({path}) => path);
   const rightsOf = await rightsAtEach(page, paths, branch);
-  return paths.length > 0 && paths.every((path) => covers(rightsOf(path).write));
+  return paths.length > 0 && paths.every((path) => covers(rightsOf(path).propose));
 }
 
 /**
@@ -125,8 +132,8 @@ export async function mayWriteAll(page, changes, branch = page.branch) {
  * @param {string[]} [key] the names of the fields of the key
  */
 export async function mayAdd(page, path, key) {
-  const {write} = await rightsAt(page, path);
-  if (write !== 'below' || !key) return covers(write);
+  const {propose} = await rightsAt(page, path);
+  if (propose !== 'below' || !key) return covers(propose);
   // A rule for every child also holds for an arbitrary one. Zero is a text, a number and an enum's value.
-  return covers((await rightsAt(page, places.child(path, key.map(() => '0').join(',')))).write);
+  return covers((await rightsAt(page, places.child(path, key.map(() => '0').join(',')))).propose);
 }

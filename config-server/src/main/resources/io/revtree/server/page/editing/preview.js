@@ -5,7 +5,7 @@ import {asProblem} from '../client/api.js';
 import {idOf} from '../client/conflict-sides.js';
 import {commit, dryRun} from '../client/dry-runs.js';
 import * as places from '../client/places.js';
-import {covers} from '../client/rights.js';
+import {needsReview} from '../client/rights.js';
 import {adviceList} from '../widgets/advice.js';
 import {element, holdOpen, newDialog, problemLine, refocus, submitted} from '../widgets/dom.js';
 import {announce, toast, toastFailure} from '../widgets/toast.js';
@@ -62,7 +62,7 @@ export async function preview(page, change) {
   /** @type {Map<string, Side>} */
   const chosen = new Map();
   /** @type {Passage} */
-  let passage = change.seen && covers(change.seen.rights.protect) ? 'propose' : 'direct';
+  let passage = change.seen && needsReview(change.seen.rights) ? 'propose' : 'direct';
   /**
    * Makes the dry run, and repeats it as a proposal if it meets a protection that was not foreseen.
    * @param {Omit<import('../client/dry-runs.js').Input, 'passage'>} given

@@ -200,7 +200,7 @@ function verbOf({before, after, steps, isMoved}) {
 export async function putBackOf(page, commit) {
   const paths = (commit.changes ?? []).map(({path}) => path);
   const rightsOf = await rightsAtEach(page, paths);
-  const writable = new Set(paths.filter((path) => covers(rightsOf(path).write)));
+  const writable = new Set(paths.filter((path) => covers(rightsOf(path).propose)));
   if (!writable.size) return undefined;
   return (change, part) =>
     writable.has(change.path)

@@ -43,7 +43,7 @@ const setBy = ({commit, merge}) =>
 const isSame = (one, other) => one?.commit.id === other?.commit.id;
 
 /** @type {(seen: Seen, node: ShownNode, field: Field) => boolean} */
-const isWritable = ({rights}, {now}, field) => !!now && !field.key && !field.access && covers(rights.write);
+const isWritable = ({rights}, {now}, field) => !!now && !field.key && !field.access && covers(rights.propose);
 
 /** @type {(page: Page, seen: Seen, node: ShownNode, field: Field) => import('../layers/inherited.js').HeirField} */
 const asHeir = (page, seen, node, field) => ({...node, page, seen, canEdit: !seen.at && isWritable(seen, node, field)});
@@ -221,7 +221,7 @@ export function fields(page, seen, node) {
                 <th>Field</th>
                 <th>Value</th>
                 <th>Set by</th>
-                <td class=${covers(seen.rights.write) ? 'do' : 'none'}></td>
+                <td class=${covers(seen.rights.propose) ? 'do' : 'none'}></td>
               </tr>
             </thead>
             <tbody>

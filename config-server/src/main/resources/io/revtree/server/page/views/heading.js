@@ -64,7 +64,7 @@ export function past(page, seen, isGone = false) {
   return at
     ? html`<div class="past" role="status">
         ${state(`${isGone ? 'This was removed later. ' : ''}This is the state`, at, commit)}
-        ${covers(seen.rights.write) ? html`<button @click=${page.action(restore)}>Restore this state</button>` : nothing}
+        ${covers(seen.rights.propose) ? html`<button @click=${page.action(restore)}>Restore this state</button>` : nothing}
         <a class="button" href=${places.href(path)}>Show the newest</a>
       </div>`
     : nothing;

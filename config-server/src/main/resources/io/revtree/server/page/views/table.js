@@ -110,7 +110,7 @@ async function load(page, url, source) {
     const matching = new Set(found.all.map(({path}) => path));
     for (const path of selected) if (!matching.has(path)) selected.delete(path);
   }
-  const isUniform = rights.read === 'all' && ['all', 'none'].includes(rights.write);
+  const isUniform = rights.read === 'all' && ['all', 'none'].includes(rights.propose);
   const hasKeys = !container || container.fields.some((field) => field.key);
   const offered = candidates(place, rows);
   const id = JSON.stringify([source.pattern, query.where, effective]);
@@ -146,7 +146,7 @@ function select({selected}, paths, isSelected) {
 function tools(page, table) {
   const {query, paths, all, selected, offered, columns, href} = table;
   const hidden = selected.size - paths.filter((path) => selected.has(path)).length;
-  const canSet = !query.at && paths.some((path) => covers(table.rightsOf(path).write));
+  const canSet = !query.at && paths.some((path) => covers(table.rightsOf(path).propose));
   const clear = () => select(table, selected, false);
   const selectAll = async () => {
     table.all ??= await readAll(query);

@@ -43,7 +43,7 @@ export async function treeView(page, url, isUpdate) {
     rightsAt(page, path),
   ]);
   /** @type {Seen} */
-  const seen = {place, at, commit, head, rights, tags: rights.write === 'none' ? null : await tagsOf(place, head)};
+  const seen = {place, at, commit, head, rights, tags: rights.propose === 'none' ? null : await tagsOf(place, head)};
   // Layers and heirs can be anywhere in the tree.
   const isWide = place.container ? effectiveIn(url) : place.heir || place.layer;
   const pattern = at ? '' : isWide ? '/**' : places.child(path, place.container ? '*' : '**');
@@ -88,8 +88,8 @@ async function node(page, url, seen, isUpdate) {
   const previous = isUpdate && last.path === path ? last.values : null;
   last = {path, values: inheritance.effective};
   const editable = place.fields.filter((field) => !field.key && !field.access);
-  const canEdit = !at && covers(rights.write);
-  const canRemove = canEdit && place.in_container && (rights.write === 'all' || !filled.length);
+  const canEdit = !at && covers(rights.propose);
+  const canRemove = canEdit && place.in_container && (rights.propose === 'all' || !filled.length);
   const canRename = canRemove && !!place.key && (await mayAdd(page, places.above(path), place.key));
   const isRenamed = canRename && url.searchParams.has('rename');
   const isEdited = isRenamed || (canEdit && url.searchParams.has('edit'));
@@ -102,7 +102,7 @@ async function node(page, url, seen, isUpdate) {
     !at &&
     !isEdited &&
     latest?.parents.length > 0 &&
-    (rights.write === 'all' || (await mayWriteAll(page, latest.changes ?? [])));
+    (rights.propose === 'all' || (await mayWriteAll(page, latest.changes ?? [])));
   const remove = async () => {
     const made = await edits.remove(page, seen);
     if (made) await page.go(places.href(places.above(made.path)));
@@ -220,7 +220,7 @@ async function missing(page, seen) {
               <p>${commitLink(removal)}</p>
               <p>
                 ${
-                  covers(seen.rights.write)
+                  covers(seen.rights.propose)
                     ? html`<button
                         class="main"
                         @click=${page.action(() =>

@@ -1,13 +1,13 @@
-// The way of a change to a protected path: as a proposal, or by an admin's override.
+// The way of a change to a path that is protected, or that the user may only propose: as a proposal, or by an admin's override.
 import {html, nothing} from '../lit/lit-html.js';
-import {covers} from '../client/rights.js';
+import {covers, needsReview} from '../client/rights.js';
 
 /**
  * Says that the changes of a place need a review, to a user who can make some.
  * @param {Seen} seen
  */
 export const protectionNote = ({at, rights}) =>
-  !at && covers(rights.protect) && covers(rights.write)
+  !at && needsReview(rights) && covers(rights.propose)
     ? html`<p class="protected">
         <b>Changes here need a review.</b> Your change becomes a proposal, and takes effect once it is approved and
         landed.
@@ -25,7 +25,8 @@ export function passageChoice(page, passage, choose) {
   /** @param {Event & {target: HTMLInputElement}} event */
   const toggle = ({target}) => choose(target.checked ? 'override' : 'propose');
   return html`<div class="protected">
-    <b>This change needs a review.</b> It reaches a protected path of <bdi>${page.branch}</bdi>.
+    <b>This change needs a review.</b> It reaches a path of <bdi>${page.branch}</bdi> that takes no direct commit
+    from you.
     ${
       page.caller.role === 'admin'
         ? html`<label class="ignore">
