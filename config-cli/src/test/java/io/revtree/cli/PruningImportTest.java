@@ -212,6 +212,16 @@ class PruningImportTest {
     }
 
     @Test
+    void aDryRunKnowsTheCallersOwnCommits() {
+        revtree.run("add", "/hosts", "id=d", "--author", "ben").commit();
+
+        assertThat(succeed(revtree, "import", hosts, "/hosts", "--prune", "--dry-run", "--author", "ben"))
+                .doesNotContain("[undoes-commit]");
+        assertThat(succeed(revtree, "import", hosts, "/hosts", "--prune", "--dry-run", "--author", "eva"))
+                .contains("[undoes-commit]");
+    }
+
+    @Test
     void aRollbackBringsTheNodesBack() throws IOException {
         served(as -> {
             CommandLineRun admin = as.apply("admin");

@@ -46,13 +46,13 @@ public abstract class ServiceCommand extends TreeCommand {
     protected final TreeConnection openToRead(Author author) {
         refuseAtServer(author);
         return address() instanceof StoreAddress store
-                ? opened(store.openToRead(namedBranch(), author.name(terminal()), this::note))
+                ? opened(store.openToRead(namedBranch(), author.name(terminal()), null, this::note))
                 : openToRead();
     }
 
     /** Opens the tree for reading secrets: a store with the named key file, a server with its own. */
     protected final TreeConnection openToReveal(KeyFileOption key) {
-        return open(null, key, key::read);
+        return open("", true, key, key::read);
     }
 
     /** Opens the tree for a change of tags, branches or reconcilers, which has no author. */
@@ -69,7 +69,7 @@ public abstract class ServiceCommand extends TreeCommand {
     /** Opens the tree for a commit, or for its dry run. */
     protected final TreeConnection openToCommit(Author author, KeyFileOption key, boolean isDryRun) {
         refuseAtServer(author);
-        TreeConnection tree = open(isDryRun ? null : author.name(terminal()), key, key::readForCommit);
+        TreeConnection tree = open(author.name(terminal()), isDryRun, key, key::readForCommit);
         try {
             if (key.namesFile()) {
                 key.noteIfUseless(tree.head().schema(), this::note);
@@ -84,7 +84,7 @@ public abstract class ServiceCommand extends TreeCommand {
     /** Opens the tree for a commit, or for its dry run. A store gets certain keys instead of those in the key file. */
     protected final TreeConnection openToCommit(Author author, KeyFileOption key, boolean isDryRun, Keyring keyring) {
         refuseAtServer(author);
-        return open(isDryRun ? null : author.name(terminal()), key, terminal -> {
+        return open(author.name(terminal()), isDryRun, key, terminal -> {
             Keyring unused = key.readForCommit(terminal); // refuses an unusable file
             return keyring;
         });
@@ -96,16 +96,21 @@ public abstract class ServiceCommand extends TreeCommand {
         }
     }
 
+    /** @param isReadOnly whether nothing is committed. A dry run still has its author, since advice tells own commits from those of others */
     private TreeConnection open(
-            @Nullable String author, KeyFileOption key, Function<Terminal, @Nullable Keyring> reader) {
+            String author, boolean isReadOnly, KeyFileOption key, Function<Terminal, @Nullable Keyring> reader) {
         if (address() instanceof StoreAddress store) {
-            return opened(store.open(namedBranch(), author, reader.apply(terminal()), this::note));
+            Keyring keyring = reader.apply(terminal());
+            return opened(
+                    isReadOnly
+                            ? store.openToRead(namedBranch(), author, keyring, this::note)
+                            : store.open(namedBranch(), author, keyring, this::note));
         }
         if (key.isGiven()) {
             throw usage(
                     "a server uses the key file that it was started with, and yours is never sent to it; leave out --key-file");
         }
-        return address().open(namedBranch(), author, this::note);
+        return address().open(namedBranch(), isReadOnly ? null : author, this::note);
     }
 
     /** Returns a tree that was just opened. A server is not asked for overdue commits, since it rolls them back itself. */

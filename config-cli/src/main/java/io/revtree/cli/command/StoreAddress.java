@@ -71,8 +71,9 @@ public record StoreAddress(String url) implements TreeAddress {
     }
 
     /** Opens the tree for a reader who has a name. */
-    TreeConnection openToRead(@Nullable String branch, String reader, Consumer<String> warnings) {
-        return open(urlToRead(), branch, reader, null, warnings);
+    TreeConnection openToRead(
+            @Nullable String branch, String reader, @Nullable Keyring keyring, Consumer<String> warnings) {
+        return open(urlToRead(), branch, reader, keyring, warnings);
     }
 
     private static TreeConnection open(
