@@ -97,6 +97,37 @@ class PageRightsIT {
     }
 
     @Test
+    void aCallerWhoMayOnlyProposeEditsIntoAProposal() throws IOException {
+        List<String> none = List.of();
+        network.enforce(Map.of(
+                "pia",
+                List.of(new Grant(
+                        List.of("/**"),
+                        none,
+                        none,
+                        none,
+                        Grant.ALL_BRANCHES,
+                        Map.of(),
+                        List.of(OWN + "/**"),
+                        none,
+                        false))));
+
+        try (Browser pia = network.logIn("pia", Role.WRITE, "/tree" + OTHER)) {
+            assertThat(texts(pia, CONTROLS)).containsExactly("Compare");
+            assertThat(pia.find(".top").getText()).doesNotContain("read only");
+            pia.go("/tree" + OWN);
+            pia.find("main .protected", "Changes here need a review");
+            pia.find("main a", "Edit").click();
+            pia.fill("vlan", "12");
+            pia.preview();
+            pia.find("dialog button.main", "Propose change").click();
+
+            pia.find("main", "ask somebody who has it to land the proposal");
+            assertThat(texts(pia, CONTROLS)).doesNotContain("Land");
+        }
+    }
+
+    @Test
     void aWriterOfOneDeviceGetsButtonsOnlyForThatOne() throws IOException {
         Grant team = new Grant(List.of("/**"), List.of(OWN + "/**"), List.of(), List.of(), List.of("main", "team/*"));
         network.enforce(Map.of("anna", List.of(team)));
