@@ -213,7 +213,10 @@ class PruningImportTest {
 
     @Test
     void aDryRunKnowsTheCallersOwnCommits() {
-        revtree.run("add", "/hosts", "id=d", "--author", "ben").commit();
+        revtree.file("in/hosts/a.yaml", "mtu: 7");
+        revtree.file("in/hosts/d.yaml", "mtu: 7");
+        succeed(revtree, "import", hosts, "/hosts", "--prune", "--author", "ben");
+        revtree.file("in/hosts/a.yaml", "groups: [web]");
 
         assertThat(succeed(revtree, "import", hosts, "/hosts", "--prune", "--dry-run", "--author", "ben"))
                 .doesNotContain("[undoes-commit]");

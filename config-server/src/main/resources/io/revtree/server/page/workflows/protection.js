@@ -25,8 +25,8 @@ export function passageChoice(page, passage, choose) {
   /** @param {Event & {target: HTMLInputElement}} event */
   const toggle = ({target}) => choose(target.checked ? 'override' : 'propose');
   return html`<div class="protected">
-    <b>This change needs a review.</b> It reaches a path of <bdi>${page.branch}</bdi> that takes no direct commit
-    from you.
+    <b>This change needs a review.</b> It reaches a path of <bdi>${page.branch}</bdi> that takes no direct commit from
+    you.
     ${
       page.caller.role === 'admin'
         ? html`<label class="ignore">
