@@ -21,6 +21,7 @@ import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
+import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.Map;
@@ -171,12 +172,13 @@ public final class ConfigDiff {
         }
         EffectiveChange change = states.effective(states.trees.apply(ConfigPath.ROOT));
         change.forEachHeir(pair -> {
-            if (!pair.keepsOwn() && change.isReadableIn(pair.place(), readable.set())) {
-                ChangeKind kind = pair.before() == null
-                        ? ChangeKind.ADD
-                        : pair.after() == null ? ChangeKind.REMOVE : ChangeKind.UPDATE;
+            NodePair shown = pair.before() == null
+                    ? new NodePair(pair.place(), pair.place().in(change.after()), pair.after())
+                    : pair;
+            if (!shown.keepsOwn() && change.isReadableIn(pair.place(), readable.set())) {
+                ChangeKind kind = shown.after() == null ? ChangeKind.REMOVE : ChangeKind.UPDATE;
                 action.accept(new NodeChange(
-                                ConfigPath.parse(pair.place().toString()), kind, pair.before(), pair.after(), null)
+                                ConfigPath.parse(pair.place().toString()), kind, shown.before(), shown.after(), null)
                         .toConfigChange());
             }
         });

@@ -11,6 +11,7 @@ import io.revtree.service.HeirChanges;
 import io.revtree.service.Proposals;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Grant;
+import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.v1.TreeProtos;
 import java.nio.file.Path;
@@ -89,6 +90,46 @@ class HeirChangesTest {
         proposals.land(id, null, 0);
         assertThat(requireNonNull(proposals.review(id, 0).change().heirs()).count())
                 .isEqualTo(2);
+    }
+
+    private static Write adding(String group, int count) {
+        return Write.Edits.of(IntStream.range(0, count)
+                .mapToObj(i ->
+                        new Edit.Put("/hosts/n" + i, node("Host", "id: 'n%d' groups: '%s'".formatted(i, group)), false))
+                .toArray(Edit[]::new));
+    }
+
+    private static HeirChanges reviewed(TreeService reader, long id) {
+        return requireNonNull(reader.proposals().review(id, 0).change().heirs());
+    }
+
+    @Test
+    void theReviewOfNewNodesShowsWhatTheyInheritNow() {
+        long id = fleet.propose(adding("core", 300));
+        assertThat(reviewed(fleet.admin(), id).groups()).singleElement().satisfies(group -> {
+            assertThat(group.count()).isEqualTo(300);
+            assertThat(group.paths()).hasSize(10);
+            assertThat(group.change().changedFieldPaths()).containsExactly("mtu", "dns");
+            assertThat(group.change().after()).asString().contains("1500");
+        });
+
+        fleet.commit("/groups/core", "mtu=68");
+
+        assertThat(reviewed(fleet.admin(), id).groups().get(0).change().after())
+                .asString()
+                .contains("mtu: 68");
+    }
+
+    @Test
+    void aNewNodeShowsNeitherAHiddenLayerNorAPlainSecret() {
+        long id = fleet.propose(adding("vault", 1));
+
+        assertThat(reviewed(fleet.admin(), id).groups().get(0).change().after())
+                .asString()
+                .contains("4711", "password")
+                .doesNotContain("hunter2");
+        assertThat(reviewed(fleet.as("ann", Grant.reading("/hosts/*")), id))
+                .isEqualTo(new HeirChanges(0, List.of(), true));
     }
 
     @Test

@@ -4,7 +4,8 @@ import io.revtree.ConfigChange;
 import java.util.List;
 
 /**
- * The changes of effective values that the own changes of the same nodes do not show. Added and removed nodes are left out.
+ * The changes of effective values that the own changes of the same nodes do not show. An added node changes from its own values
+ * to its effective ones. Removed nodes are left out.
  *
  * @param count the number of heirs that change, including those of groups that are not listed
  * @param groups the first {@value #GROUPS_MAX} groups of equal changes, sorted with the largest first
