@@ -365,6 +365,11 @@ public final class ConfigSnapshot extends AbstractConfigView {
         return search(query).page(limit);
     }
 
+    /** See {@link Bridge#effectiveLog(ConfigSnapshot, LogQuery, Function)}. */
+    LogSearch effectiveSearch(LogQuery query, Function<String, RuntimeException> refusal) {
+        return search(query).ofEffectiveValues(heir -> EffectiveReads.require(heir, visible.set(), refusal));
+    }
+
     private LogSearch search(LogQuery query) {
         String path = query.path();
         return new LogSearch(

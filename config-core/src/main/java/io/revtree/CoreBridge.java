@@ -158,6 +158,18 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public Stream<Commit> effectiveLog(
+            ConfigSnapshot state, LogQuery query, Function<String, RuntimeException> refusal) {
+        return state.effectiveSearch(query, refusal).all();
+    }
+
+    @Override
+    public LogPage effectiveLog(
+            ConfigSnapshot state, LogQuery query, int limit, Function<String, RuntimeException> refusal) {
+        return state.effectiveSearch(query, refusal).page(limit);
+    }
+
+    @Override
     public @Nullable Heritage heritage(ConfigSnapshot effective, String path) {
         return effective.ofInheritance(path, EffectiveReads::heritage);
     }

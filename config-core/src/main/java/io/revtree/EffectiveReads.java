@@ -55,12 +55,18 @@ record EffectiveReads(
     }
 
     private void require(EffectiveNode heir) {
+        require(heir, visible, refusal);
+    }
+
+    /** Refuses a visible heir with a hidden layer. */
+    static void require(EffectiveNode heir, NodeSet visible, Function<String, RuntimeException> refusal) {
         if (heir.place().isIn(visible)) {
-            refuseAny(heir.layersOutside(visible), "read ", heir);
+            refuseAny(heir.layersOutside(visible), "read ", heir, refusal);
         }
     }
 
-    private void refuseAny(Stream<LazyPath> layers, String action, EffectiveNode heir) {
+    private static void refuseAny(
+            Stream<LazyPath> layers, String action, EffectiveNode heir, Function<String, RuntimeException> refusal) {
         layers.findFirst().ifPresent(layer -> {
             throw refusal.apply(action + layer + ", from which " + heir.place() + " inherits");
         });
@@ -84,7 +90,8 @@ record EffectiveReads(
                         InheritedSecrets.layersOf(secrets, heir).values().stream()
                                 .filter(layer -> !layer.isIn(plain)),
                         "reveal the secrets of ",
-                        heir);
+                        heir,
+                        refusal);
             }
         });
     }

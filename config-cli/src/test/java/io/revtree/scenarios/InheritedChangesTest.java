@@ -58,6 +58,29 @@ class InheritedChangesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void theReviewOfANewHostShowsItsInheritedValues(boolean isServed) {
+        CommandLineRun shell = shell(isServed);
+        shell.run("add", "/hosts", "name=n", "--propose");
+        assertThat(shell.run("proposals", "1").out())
+                .contains("= effective change of 1 inheriting node: /hosts/n", "noc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theEffectiveLogHasTheEditsOfLayers(boolean isServed) {
+        CommandLineRun shell = shell(isServed);
+        shell.run("set", "/defaults", "labels.owner=ops", "-m", "new owner");
+        assertThat(shell.run("log", "/hosts/a").out()).doesNotContain("new owner");
+        assertThat(shell.run("log", "/hosts/a", "--effective", "--author", "ada", "--since", "1h", "-n", "1")
+                        .out()
+                        .lines())
+                .singleElement()
+                .asString()
+                .endsWith("new owner");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void everyCommandWarnsOfAnEmptyList(boolean isServed) throws IOException {
         CommandLineRun shell = shell(isServed).with("EDITOR", "sed -i s/mtu:.*/dns:\\\\x20[]/");
         shell.run("export", "--dir", folder.toString(), "--split", "/hosts/*");

@@ -10,6 +10,7 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
+import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
@@ -25,6 +26,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.service.value.NodeValues;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -79,6 +81,23 @@ public interface TreeService {
      * @param path the place whose changes are wanted, with everything below it; null for all
      */
     List<ConfigChange> summary(Commit commit, @Nullable String path, int max);
+
+    /** Returns the first changes of effective values, as {@link #summary} does for own ones. */
+    default List<ConfigChange> effectiveSummary(Commit commit, @Nullable String path, int max) {
+        if (commit.parents().isEmpty()) {
+            return List.of();
+        }
+        try {
+            List<ConfigChange> first = new ArrayList<>();
+            diff(new DiffRequest(commit.parents().get(0).toString(), commit.id().toString(), path, false, true))
+                    .first(max)
+                    .changes()
+                    .forEach(first::add);
+            return first;
+        } catch (PrunedRevisionException | NodeNotFoundException e) {
+            return List.of();
+        }
+    }
 
     /** Returns the changes that a commit has made to the schema. There are none for the first commit, and if the parent was pruned. */
     default List<SchemaChange> schemaChanges(Commit commit) {

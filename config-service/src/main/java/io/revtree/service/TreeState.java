@@ -57,8 +57,8 @@ public interface TreeState extends NodeReader, NodeLookup {
     NodeReader revealing(Unrevealed unrevealed);
 
     /**
-     * Returns this state with inherited values in its nodes, searches, blames and tags. A read that covers a node with a hidden layer is
-     * refused before its first result. A search that continues after a path is refused when it meets that node.
+     * Returns this state with inherited values in its nodes, searches, logs, blames and tags. A read that covers a node with a hidden layer is
+     * refused before its first result. A log, and a search that continues after a path, are refused when they meet that node.
      */
     TreeState effective();
 

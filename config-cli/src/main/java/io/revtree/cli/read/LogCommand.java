@@ -31,12 +31,14 @@ import picocli.CommandLine.Parameters;
             "Each line has the first digits of the id, the time, the author and the first line of the message,"
                     + " separated by tabs. With a path, only commits that changed this node or the nodes below it are"
                     + " printed. Without a path, an author or a message, a line that begins with -- shows where commits were pruned.",
+            "With --effective, the commits that changed the effective values are printed, also those of layers.",
             "With --format json, each commit is one line of JSON."
         },
         footer = {
             "",
             "Examples:",
             "  revtree log /devices/olt-01 -n 5",
+            "  revtree log /hosts/h1 --effective",
             "  revtree log --author anna --since 7d",
             "  revtree log /devices --since 2026-01-01 --until 2026-01-31"
         })
@@ -78,6 +80,9 @@ public final class LogCommand extends ReadCommand {
     private @Nullable String until;
 
     @Mixin
+    private EffectiveOption effective = new EffectiveOption();
+
+    @Mixin
     private FormatOption format = new FormatOption();
 
     @Override
@@ -92,19 +97,21 @@ public final class LogCommand extends ReadCommand {
         boolean showsGaps = !format.isJson()
                 && !TreeState.isPartial(state.commit())
                 && path == null
+                && !effective.isGiven()
                 && authors.isEmpty()
                 && message == null;
+        TreeState logged = effective.of(state);
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
         List<String> inexact = new ArrayList<>();
         long next = -1; // expected sequence number if no commit was pruned; -1 if unknown
-        try (Stream<Commit> commits = state.log(query);
+        try (Stream<Commit> commits = logged.log(query);
                 Table table = whole
                         ? new Table(out, "COMMIT", "CONTENT", "TIME", "AUTHOR", "MESSAGE")
                         : new Table(out, "COMMIT", "TIME", "AUTHOR", "MESSAGE")) {
             for (Commit commit : (Iterable<Commit>) commits.limit(most)::iterator) {
                 pruned(next - commit.sequence(), table::line);
-                boolean isInexact = path != null && state.isInexact(commit, true);
+                boolean isInexact = path != null && logged.isInexact(commit, true);
                 if (format.isJson()) {
                     out.line(JsonLine.of(json -> OriginJson.commit(json, commit, isInexact)));
                 } else {

@@ -16,6 +16,8 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ConfigView;
 import io.revtree.FieldPath;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.NodePattern;
 import io.revtree.PreparedCommit;
 import io.revtree.Region;
@@ -281,6 +283,15 @@ public interface Bridge {
     /** Returns the {@linkplain ConfigDiff#effective effective} differences in the same way. */
     ConfigDiff effective(ConfigDiff diff, Function<String, RuntimeException> refusal);
 
+    /**
+     * Returns the commits of a log that changed effective values at the path of a query. The lazy stream throws the refusal when it
+     * reaches a state in which an heir there has a hidden layer.
+     */
+    Stream<Commit> effectiveLog(ConfigSnapshot state, LogQuery query, Function<String, RuntimeException> refusal);
+
+    /** Returns the first page of that log. A page that has commits ends before a refusal. */
+    LogPage effectiveLog(ConfigSnapshot state, LogQuery query, int limit, Function<String, RuntimeException> refusal);
+
     /** Returns the layers of a node in an effective state, with their values; null unless it is a visible heir. */
     @Nullable
     Heritage heritage(ConfigSnapshot effective, String path);
@@ -292,7 +303,7 @@ public interface Bridge {
     /** Returns whether the schema of either side of a difference has inheritance. */
     boolean inherits(ConfigDiff diff);
 
-    /** Passes on the effective change of each heir that a caller may read with all its layers, in path order. */
+    /** Passes on the effective change of each heir that a caller may read with all its layers, in path order. That of an added heir is an update, from its own values to its effective ones. */
     void forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action);
 
     /** Returns whether a node may inherit another secret after a change, once one of some waiting changes is rolled back. */

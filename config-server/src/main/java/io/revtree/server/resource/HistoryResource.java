@@ -37,7 +37,8 @@ public final class HistoryResource {
     public static Reply log(HttpCall call) {
         Parameters parameters = call.parameters();
         int shown = parameters.number("changes", 0, 0, CHANGES_MAX);
-        TreeState state = call.state();
+        boolean isEffective = parameters.flag("effective");
+        TreeState state = call.effectiveIfAsked(call.state());
         String path = parameters.text("path");
         LogQuery query = new LogArguments(
                         path, parameters.all("author"), parameters.text("since"), parameters.text("until"))
@@ -54,7 +55,12 @@ public final class HistoryResource {
                 OriginJson.commit(out, commit, path != null && state.isInexact(commit, true));
                 if (shown > 0) {
                     TreeJson.schemaChanges(out, call.tree().schemaChanges(commit));
-                    json.member(out, "changes", call.tree().summary(commit, path, shown));
+                    json.member(
+                            out,
+                            "changes",
+                            isEffective
+                                    ? call.tree().effectiveSummary(commit, path, shown)
+                                    : call.tree().summary(commit, path, shown));
                 }
                 out.endObject();
             }
@@ -64,7 +70,7 @@ public final class HistoryResource {
                 out.name("next")
                         .value(call.link("/v1/log?at=") + next.id() + "&limit=" + limit
                                 + (shown == 0 ? "" : "&changes=" + shown)
-                                + parameters(query));
+                                + (isEffective ? "&effective=true" : "") + parameters(query));
             }
         });
     }

@@ -307,14 +307,15 @@ class RemoteState implements TreeState {
         return new LogPage(page.items(), page.next());
     }
 
-    private static ApiRequest log(LogQuery query, String at) {
+    private ApiRequest log(LogQuery query, String at) {
         return ApiRequest.get("/v1/log")
                 .with("path", query.path())
                 .with("at", at)
                 .withEach("author", query.authors())
                 .with("since", query.since())
                 .with("until", query.until())
-                .with("message", query.message());
+                .with("message", query.message())
+                .flag("effective", isEffective);
     }
 
     /** Returns the commit at which a log continues. The parent of the last commit will not do: it may be pruned. */

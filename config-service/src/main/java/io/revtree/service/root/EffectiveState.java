@@ -3,8 +3,12 @@ package io.revtree.service.root;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
+import io.revtree.ConfigSnapshot;
 import io.revtree.FoundNode;
+import io.revtree.LogPage;
+import io.revtree.LogQuery;
 import io.revtree.RevisionId;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
@@ -13,6 +17,7 @@ import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -96,6 +101,20 @@ final class EffectiveState extends SnapshotState {
         ContentTag tag = isHashed ? super.tag(path, depth) : own.tag(path, -1);
         return new ContentTag(
                 depth, isHashed ? tag.content() : RevisionId.parse(commit().id().toString()), tag.schema(), true);
+    }
+
+    @Override
+    public Stream<Commit> log(LogQuery query) {
+        return Bridge.CORE.effectiveLog(reading(query), query, filter.permit()::refusal);
+    }
+
+    @Override
+    public LogPage log(LogQuery query, int limit) {
+        return Bridge.CORE.effectiveLog(reading(query), query, limit, filter.permit()::refusal);
+    }
+
+    private ConfigSnapshot reading(LogQuery query) {
+        return own.reading(Objects.requireNonNullElse(query.path(), "/"));
     }
 
     @Override

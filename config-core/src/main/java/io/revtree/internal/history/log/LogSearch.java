@@ -10,11 +10,14 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.tree.inherit.EffectiveNode;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Tree;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,9 @@ public final class LogSearch {
     private final Tree tree;
     private final VisibleCommits shown;
     private final long sinceMicros;
+
+    /** Null for the changes of own values. */
+    private @Nullable EffectiveLog effective;
 
     /**
      * Creates a search in the log of a commit.
@@ -66,6 +72,17 @@ public final class LogSearch {
         this.sinceMicros = since == null ? Long.MIN_VALUE : microsRoundedUp(since);
     }
 
+    /**
+     * Lets this search select by the effective values at its path.
+     *
+     * @param requireLayers throws if the reader may not see a layer of an heir
+     */
+    public LogSearch ofEffectiveValues(Consumer<EffectiveNode> requireLayers) {
+        effective = new EffectiveLog(
+                repository, index, path == null ? ConfigPath.ROOT : path, tree, shown.visible(), requireLayers);
+        return this;
+    }
+
     /** Returns the selected commits, newest first. The stream is lazy. */
     public Stream<Commit> all() {
         CommitObject first = first();
@@ -79,12 +96,19 @@ public final class LogSearch {
             return new LogPage(List.of(), null);
         }
         CommitObject end = endOfPage(first, limit);
+        List<Commit> found = new ArrayList<>();
         try (Stream<Commit> selected = between(first, end)) {
-            List<Commit> found = selected.limit(limit + 1L).toList();
-            return found.size() > limit
-                    ? new LogPage(found.subList(0, limit), found.get(limit))
-                    : new LogPage(found, end == null ? null : shown.of(repository, end));
+            selected.limit(limit + 1L).forEachOrdered(found::add);
+        } catch (RuntimeException e) {
+            // The commits since an heir has left a hidden layer are readable, so only the next page is refused.
+            end = effective == null ? null : effective.refused();
+            if (end == null || found.isEmpty()) {
+                throw e;
+            }
         }
+        return found.size() > limit
+                ? new LogPage(found.subList(0, limit), found.get(limit))
+                : new LogPage(found, end == null ? null : shown.of(repository, end));
     }
 
     /** Returns the newest kept commit of the period; null if there is none. */
@@ -100,7 +124,8 @@ public final class LogSearch {
         boolean isEveryCommitSelected = path == null && query.authors().isEmpty() && query.message() == null;
         long last = first.sequence() - Math.max(LogPage.SEARCHED_MAX, limit);
         // Clients that ask for a path alone rely on full pages.
-        if (last < 0 || isEveryCommitSelected || query.withPath(null).equals(LogQuery.ALL)) {
+        boolean isFull = isEveryCommitSelected || query.withPath(null).equals(LogQuery.ALL);
+        if (last < 0 || (isFull && effective == null)) {
             return null;
         }
         CommitObject end =
@@ -124,15 +149,19 @@ public final class LogSearch {
     private Stream<Commit> between(CommitObject first, @Nullable CommitObject end) {
         long oldestMicros = end == null ? sinceMicros : end.time();
         long endSequence = end == null ? -1 : end.sequence();
+        Predicate<String> byAuthor = byAuthor();
         return candidates(first, oldestMicros)
                 .takeWhile(commit -> commit.time() >= oldestMicros && commit.sequence() > endSequence)
-                .filter(byAuthor())
+                .filter(effective == null ? commit -> true : effective)
+                .filter(commit -> byAuthor.test(commit.author()))
                 .map(commit -> shown.of(repository, commit))
+                // A schema can change effective values by a commit whose author is hidden.
+                .filter(commit -> effective == null || byAuthor.test(commit.author()))
                 .filter(byMessage());
     }
 
     private Stream<CommitObject> candidates(CommitObject first, long oldestMicros) {
-        return path == null
+        return path == null || effective != null
                 ? commits.firstParents(first)
                 : new PathLog(repository, index, path, shown.visible()).of(first, tree, oldestMicros);
     }
@@ -146,20 +175,20 @@ public final class LogSearch {
         return commit -> commit.message().toLowerCase(Locale.ROOT).contains(part);
     }
 
-    private Predicate<CommitObject> byAuthor() {
+    private Predicate<String> byAuthor() {
         return query.authors().stream()
                 .map(LogSearch::byAuthor)
                 .reduce(Predicate::or)
-                .orElse(commit -> true);
+                .orElse(author -> true);
     }
 
-    private static Predicate<CommitObject> byAuthor(String given) {
+    private static Predicate<String> byAuthor(String given) {
         boolean atStart = given.startsWith("^");
         boolean atEnd = given.endsWith("$");
         String part = given.substring(atStart ? 1 : 0, given.length() - (atEnd ? 1 : 0))
                 .toLowerCase(Locale.ROOT);
-        return commit -> {
-            String author = commit.author().toLowerCase(Locale.ROOT);
+        return name -> {
+            String author = name.toLowerCase(Locale.ROOT);
             if (atStart) {
                 return atEnd ? author.equals(part) : author.startsWith(part);
             }

@@ -1,6 +1,9 @@
 package io.revtree.internal.tree.inherit;
 
+import io.revtree.ConfigPath;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
@@ -59,14 +62,24 @@ public record EffectiveChange(
 
     /** Passes on the heirs whose values or layers may differ, with their effective fields, in path order. */
     public void forEachHeir(Consumer<NodePair> action) {
-        if (inherits()) {
-            new NodeWalk(after.context().rootType(), type -> true)
-                    .between(effectiveBefore(), effectiveAfter(), pair -> {
-                        if (isHeir(layersBefore, pair.place()) || isHeir(layersAfter, pair.place())) {
-                            action.accept(pair);
-                        }
-                    });
+        forEachHeirWithin(ConfigPath.ROOT, action);
+    }
+
+    /** Does the same for the heirs at a node or in a container, and below. */
+    public void forEachHeirWithin(ConfigPath path, Consumer<NodePair> action) {
+        if (!inherits()) {
+            return;
         }
+        NodeType root = after.context().rootType();
+        boolean isContainer = ResolvedPath.of(root, path).container() != null;
+        LazyPath top = LazyPath.of(root, isContainer ? path.above() : path);
+        String within = isContainer ? after.spelled(path) + "/" : "";
+        new NodeWalk(root, type -> true).between(top, effectiveBefore(), effectiveAfter(), pair -> {
+            if ((isHeir(layersBefore, pair.place()) || isHeir(layersAfter, pair.place()))
+                    && (!isContainer || pair.place().toString().startsWith(within))) {
+                action.accept(pair);
+            }
+        });
     }
 
     private static boolean isHeir(@Nullable EffectiveTree tree, LazyPath place) {

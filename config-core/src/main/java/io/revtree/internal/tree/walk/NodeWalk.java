@@ -72,6 +72,11 @@ public final class NodeWalk {
         below(root, before == null ? null : before.root(), after.root(), pairs);
     }
 
+    /** Does the same for the node at a place and those below it. */
+    public void between(LazyPath top, Tree before, Tree after, Consumer<NodePair> pairs) {
+        below(top, top.in(before), top.in(after), pairs);
+    }
+
     /** Returns the places of a node and of those below it, in path order. The stream is lazy. */
     public Stream<LazyPath> from(LazyPath place, Node node) {
         return Stream.concat(
