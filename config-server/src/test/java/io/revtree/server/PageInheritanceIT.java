@@ -105,6 +105,20 @@ class PageInheritanceIT {
     }
 
     @Test
+    void theHistoryOfAnHeirHasTheChangesOfItsLayers() throws IOException {
+        patch("/groups/edge", "{firmware: '26.1'}");
+        try (Browser browser = open("/tree/hosts/edge-1")) {
+            assertThat(browser.find(".log > li", "inherited").getText()).contains("firmware", "25.12.5", "26.1");
+            assertAccessible(browser);
+            PagePicturesIT.take(browser, "inherited-history.png");
+
+            browser.go("/log?path=/hosts/edge-1");
+            browser.find(".value-choice a", "With inherited values").click();
+            assertThat(browser.find(".log > li", "26.1").getText()).contains("/hosts/edge-1");
+        }
+    }
+
+    @Test
     void eachKindOfValueIsOverriddenAloneAndInheritedAgain() {
         String group = """
         {"name": "edge", "labels": {"a/b": "x", "tier": "gold"},

@@ -125,4 +125,47 @@ class PageOverviewIT {
             PagePicturesIT.take(browser, "proposer.png");
         }
     }
+
+    @Test
+    void onlyARecordedLandingIsMarked() throws IOException {
+        try (ServedNetwork network = new ServedNetwork(
+                        ServedNetwork.memory(),
+                        store -> ConfigRoot.create(store, FailingFleet.network(3)),
+                        builder -> builder.withoutLogin("Anna"));
+                Browser browser = Browser.open(network.server);
+                Reconciler push = new FailingFleet(network.root).start(builder -> builder)) {
+            network.root.branch("draft", "main").setField(FailingFleet.path(2), "vlan", 20);
+            RootService service = new RootService(network.root, false);
+            Proposal proposal = service.as("Ben").proposals().propose("draft", null, "Renumber", null);
+            var unused = service.as("Olga").proposals().land(proposal.id(), null, 0);
+            network.root.branch("typed", "main").setField(FailingFleet.path(1), "vlan", 4010);
+            network.root.setField(FailingFleet.path(2), "vlan", 21);
+            network.root
+                    .with(CommitOptions.standard()
+                            .author("Eve")
+                            .message("Open (proposal 1)\n\nProposed-by: Ben\nApproved-by: ci"))
+                    .merge("typed");
+
+            browser.go("/overview");
+            assertThat(browser.find(".failure", push.name()).getText())
+                    .contains("by Eve")
+                    .doesNotContain("Ben");
+            browser.go("/log");
+            browser.find(".log > li", "Open (proposal 1)");
+            assertThat(browser.all(".landing")).hasSize(1);
+            assertThat(browser.find(".log > li", "Renumber").getText()).contains("landed proposal 1");
+            assertThat(browser.violations()).isEmpty();
+            assertThat(browser.violationsInTheDark()).isEmpty();
+            PagePicturesIT.take(browser, "landing.png");
+            browser.find(".log .commit", "Open").click();
+            browser.find("h1", "Open");
+            assertThat(browser.all(".landing")).isEmpty();
+            browser.go("/tree" + FailingFleet.path(2));
+            browser.find(".log .commit", "Renumber");
+            assertThat(browser.all(".log .landing")).hasSize(1);
+            browser.find(".log .commit", "Renumber").click();
+            browser.find("h1", "Renumber");
+            assertThat(browser.find(".landing").getDomAttribute("href")).endsWith("/proposals/1");
+        }
+    }
 }

@@ -272,7 +272,7 @@ public final class RootProposals implements Proposals {
         }
     }
 
-    /** Returns the message of a landing. Its form is fixed: the web interface's {@code byline.js} finds the proposer in stored ones. */
+    /** Returns the message of a landing. The web interface's {@code byline.js} looks up only commits with {@code Proposed-by}. */
     private static String message(Entry entry, Landing facts) {
         StringBuilder message = new StringBuilder(entry.getTitle())
                 .append(" (proposal ")

@@ -9,6 +9,7 @@ import {distinct, isBlock, number} from '../data/texts.js';
 import * as places from '../client/places.js';
 import {stateAt} from '../client/states.js';
 import {commitLink, text} from '../widgets/values.js';
+import {landingMark} from '../workflows/byline.js';
 import {pairOf, WEAKENS} from './changes.js';
 
 /** Greatest number of changes in the summary of a commit. */
@@ -103,19 +104,21 @@ export function summary({changes, schema_changes: schema = []}) {
 /**
  * Shows the commits of a node with the values that they changed.
  * @param {string} path
- * @param {Log} log
- * @param {Map<string, Pair | null>} pairs
+ * @param {import('../layers/history.js').NodeHistory} history
  */
-export function steps(path, log, pairs) {
+export function steps(path, {commits, pairs, inherited, hasMore, effective}) {
   /** @param {Commit} commit */
   const entry = (commit) => {
     const pair = pairs.get(commit.id);
     const changed = [...(pair?.differences() ?? [])];
     return html`<li>
       ${commitLink(commit)}
-      <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${places.revision(commit.id)}"
-        >View this state</a
-      >
+      <span class="do"
+        >${inherited.has(commit.id) ? html`<span class="note">inherited</span>` : nothing} ${landingMark(commit)}
+        <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${places.revision(commit.id)}"
+          >View this state</a
+        >
+      </span>
       ${
         changed.length
           ? html`<ul class="steps">
@@ -127,9 +130,9 @@ export function steps(path, log, pairs) {
   };
   return html`<div class="panel">
       <ol class="log">
-        ${log.commits.map(entry)}
+        ${commits.map(entry)}
       </ol>
-      ${log.commits.length ? nothing : html`<p class="empty">No commit has changed this.</p>`}
+      ${commits.length ? nothing : html`<p class="empty">No commit has changed this.</p>`}
     </div>
-    ${log.next ? html`<p class="pager"><a href=${places.link('/log', {path})}>The whole history</a></p>` : nothing}`;
+    ${hasMore ? html`<p class="pager"><a href=${places.link('/log', {path, effective})}>The whole history</a></p>` : nothing}`;
 }

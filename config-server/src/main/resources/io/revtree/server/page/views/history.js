@@ -8,9 +8,11 @@ import {commitLink, exactTime, firstLine, HIDDEN_COMMIT, isHidden, time} from '.
 import {changes} from '../changes/changes.js';
 import {summary} from '../changes/steps.js';
 import {revert} from '../changes/revert.js';
+import {landingMark, possibleLandings, readLandings} from '../workflows/byline.js';
 import {commitMarks, followArrivals} from '../workflows/marks.js';
 import {commitStatus} from '../workflows/reconcilers.js';
 import {putBackOf} from '../editing/put-back.js';
+import {effectiveIn, valueChoice} from '../layers/value-choice.js';
 
 /** How many changes of each commit are read for its summary. */
 const CHANGES = 20;
@@ -53,6 +55,7 @@ export async function commitView(page, url) {
   const [mayUndo, actionOf] = await Promise.all([
     commit.changes && mayWriteAll(page, commit.changes),
     putBackOf(page, commit),
+    readLandings(possibleLandings([commit])),
   ]);
   return {
     title: title || 'Commit',
@@ -68,7 +71,7 @@ export async function commitView(page, url) {
       </div>
       <p>
         ${isHidden(commit) ? nothing : html`<b>${commit.author}</b> ${time(commit.time)} <span class="note">${exactTime(commit.time)}</span>`}
-        ${commitId(commit)}
+        ${commitId(commit)} ${landingMark(commit)}
       </p>
       ${rest ? html`<p class="value">${rest}</p>` : nothing} ${await commitStatus(commit)}
       ${
@@ -100,23 +103,29 @@ export async function logView(page, url) {
     until: given('until'),
   };
   const isFiltered = Object.values({...filter, path: ''}).some(Boolean);
-  const {commits, next, problem} = await search(at, filter).catch((caught) => {
+  const effective = effectiveIn(url);
+  const {commits, next, problem} = await search(at, filter, effective).catch((caught) => {
     const {status, message} = asProblem(caught);
-    if (![400, 403, 404].includes(status) || !(isFiltered || path)) throw caught;
+    if (![400, 403, 404].includes(status) || !(isFiltered || path || effective)) throw caught;
     return {commits: [], next: '', problem: message};
   });
-  const arrivals = await followArrivals(page.branch, commits);
+  const [arrivals, place] = await Promise.all([
+    followArrivals(page.branch, commits),
+    path ? get('/v1/schema', {path, at}).catch(() => null) : null, // the search has told of a wrong path
+    readLandings(possibleLandings(commits)),
+  ]);
   const none = isFiltered
     ? `No commit matches${next ? ' so far; older ones may' : ''}.`
     : 'No commit has changed this.';
   return {
     title: 'History',
-    pattern: at || isFiltered ? '' : '/**', // a search is too much work to repeat for each commit
+    pattern: at || isFiltered || effective ? '' : '/**', // a search is too much work to repeat for each commit
     commit: commits[0]?.id,
     content: html`<div class="head">
         <h1 tabindex="-1">History${path ? html` of <a href=${places.href(path)}><bdi>${path}</bdi></a>` : nothing}</h1>
       </div>
-      ${filterForm(page, filter)} ${problemLine(problem)}
+      ${filterForm(page, filter, effective)} ${place?.heir ? valueChoice(url, {...place, container: true}) : nothing}
+      ${problemLine(problem)}
       <div class="panel" ?hidden=${problem}>
         <ol class="log">
           ${commits.map(
@@ -124,7 +133,7 @@ export async function logView(page, url) {
               html`<li>
                 ${commitLink(commit)}
                 <span class="do">
-                  ${commitMarks(arrivals, commit)}
+                  ${landingMark(commit)} ${commitMarks(arrivals, commit)}
                   <a
                     class="then"
                     href=${places.href(path || '/', commit.id)}
@@ -142,7 +151,7 @@ export async function logView(page, url) {
       ${
         next
           ? html`<p class="pager">
-              <a class="button" href=${places.link('/log', {...filter, at: next})}>Older</a>
+              <a class="button" href=${places.link('/log', {...filter, effective, at: next})}>Older</a>
             </p>`
           : nothing
       }`,
@@ -153,16 +162,27 @@ export async function logView(page, url) {
  * Reads the commits of one list, and the commit at which the next list begins.
  * @param {string} at
  * @param {LogFilter} filter
+ * @param {string} effective
  * @returns {Promise<{commits: LogEntry[], next: string, problem?: string}>}
  */
-async function search(at, filter) {
+async function search(at, filter, effective) {
   /** @type {LogEntry[]} */
   const commits = [];
   let next = at;
   let requests = 0;
   do {
-    /** @type {Log<LogEntry>} */
-    const log = await get('/v1/log', {...filter, at: next, limit: COMMITS - commits.length, changes: CHANGES});
+    /** @type {Log<LogEntry> | null} */
+    const log = await get('/v1/log', {
+      ...filter,
+      effective,
+      at: next,
+      limit: COMMITS - commits.length,
+      changes: CHANGES,
+    }).catch((caught) => {
+      if (commits.length && asProblem(caught).status === 403) return null; // the next list tells of the hidden layer
+      throw caught;
+    });
+    if (!log) break;
     commits.push(...log.commits);
     next = (log.next && new URL(log.next, location.href).searchParams.get('at')) || '';
   } while (next && commits.length < COMMITS && ++requests < REQUESTS);
@@ -172,13 +192,14 @@ async function search(at, filter) {
 /**
  * @param {Page} page
  * @param {LogFilter} filter
+ * @param {string} effective
  */
-function filterForm(page, filter) {
+function filterForm(page, filter, effective) {
   /** @param {Event} event */
   const apply = (event) => {
     const form = submitted(event);
     const values = Object.fromEntries(Object.keys(filter).map((name) => [name, entered(form, name)]));
-    page.go(places.link('/log', values));
+    page.go(places.link('/log', {...values, effective}));
   };
   /** @type {(label: string, name: keyof LogFilter, example: string) => unknown} */
   const field = (label, name, example) =>

@@ -13,6 +13,7 @@ import {stateAt} from '../client/states.js';
 import {commitLink} from '../widgets/values.js';
 import {pairsOf, steps} from '../changes/steps.js';
 import {awaitedProposals} from '../workflows/awaited.js';
+import {possibleLandings, readLandings} from '../workflows/byline.js';
 import {childMarks, followMarks} from '../workflows/marks.js';
 import {protectionNote} from '../workflows/protection.js';
 import {placeStatus} from '../workflows/targets.js';
@@ -20,6 +21,7 @@ import * as edits from '../editing/edits.js';
 import {form} from '../editing/form.js';
 import {renameForm} from '../editing/rename.js';
 import {heirsOf} from '../layers/heirs.js';
+import {historyOf} from '../layers/history.js';
 import {layerList} from '../layers/inherited.js';
 import {effectiveIn} from '../layers/value-choice.js';
 import {container} from './container.js';
@@ -78,11 +80,13 @@ async function node(page, url, seen, isUpdate) {
   const inside = place.children.filter((child) => rightsOf(pathOf(child)).read !== 'none');
   const filled = inside.filter((child) => child.count || child.set);
   const [pairs, status, marks, inheritance] = await Promise.all([
-    pairsOf(place, log.commits),
+    pairsOf(place, log.commits.slice(0, 1)),
     placeStatus(page, seen),
     at ? null : followMarks(page, path, filled.map(pathOf)),
     inheritanceOf(page, seen, values),
   ]);
+  const history = await historyOf(seen, log, HISTORY, inheritance);
+  await readLandings(possibleLandings(history.commits));
 
   const isShifted = commit && (await hasShifted(place, commit.id, head));
   const previous = isUpdate && last.path === path ? last.values : null;
@@ -158,9 +162,9 @@ async function node(page, url, seen, isUpdate) {
     ${children(seen, inside, marks)} ${heirs} ${referrers(references, seen)}
     <div class="section">
       <h2>History</h2>
-      ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}
+      ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last ${history.inherited.has(history.commits[0]?.id) ? 'own ' : ''}change</button>` : nothing}
     </div>
-    ${steps(path, log, pairs)}`;
+    ${steps(path, history)}`;
   const isHeirOnly = place.heir && !place.layer && !inheritance.refusal;
   return {content, focus: isHeirOnly ? {node: path, layers: inheritance.layers} : undefined};
 }

@@ -6,7 +6,7 @@ import {asProblem, ifFound, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {element, refocus} from '../widgets/dom.js';
 import '../widgets/keyed-list.js';
-import {byline, isLanding, proposerOf} from './byline.js';
+import {byline, readLandings} from './byline.js';
 import {dismiss, isDismissed} from './dismissed.js';
 import {drawAll} from './status.js';
 
@@ -46,12 +46,6 @@ const rows = new Map();
  * @type {Deadline[] | null}
  */
 let recent = null;
-
-/**
- * The proposers of the listed landings, by their commits.
- * @type {Map<string, string | undefined>}
- */
-let proposers = new Map();
 
 let drawnNews = '';
 let isFollowing = false;
@@ -130,22 +124,6 @@ export function track(status) {
   section?.scrollTo(0, section.scrollHeight); // its row is the last
 }
 
-/** Reads the commit of each new landing. A row does without a proposer whose commit is pruned or cannot be read. */
-async function readProposers() {
-  /** @type {typeof proposers} */
-  const found = new Map();
-  for (const {commit, subject} of [...(recent ?? []), ...[...rows.values()].map(({status}) => status)]) {
-    if (found.has(commit) || !isLanding(subject ?? '')) continue;
-    found.set(
-      commit,
-      proposers.has(commit)
-        ? proposers.get(commit)
-        : await ask('GET', `/v1/commits/${commit}?changes=0`).then(proposerOf, () => undefined),
-    );
-  }
-  proposers = found;
-}
-
 async function poll() {
   const began = performance.now();
   [isPolling, lastPoll] = [true, began];
@@ -161,7 +139,7 @@ async function poll() {
       else rows.delete(status.commit);
     }
     isUnreachable = false;
-    await readProposers();
+    readLandings([...taken_back.map(({commit}) => commit), ...rows.keys()]).then(draw); // the countdown does not wait for it
   } catch (problem) {
     asProblem(problem);
     isUnreachable = true;
@@ -305,10 +283,7 @@ function line(row) {
       <b><bdi>${words}</bdi></b>
       <span class="which">
         <a href=${places.link(`/commit/${status.commit}`)}><bdi>${nameOf(status)}</bdi></a>
-        <span
-          >${status.author ? byline(status.author, proposers.get(status.commit)) : nothing} on
-          <bdi>${status.branch}</bdi></span
-        >
+        <span>${status.author ? byline(status.author, status.commit) : nothing} on <bdi>${status.branch}</bdi></span>
       </span>
       ${status.reconciler && status.state === 'WAITING' ? html`<span><bdi>${status.reconciler}</bdi> confirms it once it is applied.</span>` : nothing}
     </p>

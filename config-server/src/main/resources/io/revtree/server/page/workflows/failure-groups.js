@@ -3,7 +3,7 @@ import {html, nothing} from '../lit/lit-html.js';
 import {number, some, withoutColours} from '../data/texts.js';
 import * as places from '../client/places.js';
 import {firstLine, HIDDEN_COMMIT, isHidden, time} from '../widgets/values.js';
-import {byline, proposerOf} from './byline.js';
+import {byline} from './byline.js';
 import {status} from './status.js';
 
 const LIKELY = 'Likely cause';
@@ -51,7 +51,7 @@ export function failureCard(page, group) {
       >
       <span class="facts"
         ><code>${places.revision(commit.id)}</code>
-        ${isHidden(commit) ? nothing : html`${byline(commit.author, proposerOf(commit))}, ${time(commit.time)}`}
+        ${isHidden(commit) ? nothing : html`${byline(commit.author, commit.id)}, ${time(commit.time)}`}
         ${examined > 1 ? `· affected ${number(changed)} of ${number(examined)}` : nothing}</span
       >
     </li>`;

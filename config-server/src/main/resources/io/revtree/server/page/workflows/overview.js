@@ -7,6 +7,7 @@ import {schemaChanges} from '../changes/changes.js';
 import {counts, groupCards} from '../changes/groups.js';
 import {alarms, isUnknown, stoppages, total} from './alarms.js';
 import {deadlineList, deadlineNews} from './deadlines.js';
+import {possibleLandings, readLandings} from './byline.js';
 import {failureCard} from './failure-groups.js';
 import {remediesLink} from './halts.js';
 import {openProposals, proposalRow, refreshing} from './proposals.js';
@@ -95,6 +96,7 @@ export async function overviewView(page) {
   const read = () => Promise.all([get('/v1/overview'), openProposals()]);
   const [answer] = await Promise.all([read(), poll()]);
   const [{failures, last_hour}, proposals] = answer;
+  await readLandings(possibleLandings(failures.flatMap(({suspects}) => suspects.map(({commit}) => commit))));
   return {
     title: 'Overview',
     hasBanners: true,

@@ -1,0 +1,42 @@
+// The newest commits of a node. Those of an heir include the commits that changed its inherited values.
+import {asProblem, get} from '../client/api.js';
+import {pairsOf} from '../changes/steps.js';
+
+/**
+ * @typedef {object} NodeHistory
+ * @property {Commit[]} commits newest first
+ * @property {Awaited<ReturnType<typeof pairsOf>>} pairs the node before and after each commit
+ * @property {Set<string>} inherited the commits that changed only inherited values
+ * @property {boolean} hasMore whether there may be older commits
+ * @property {string} effective the parameter for the link to the whole history
+ */
+
+/**
+ * Adds the inherited changes to the log of a node's own values. A user who may not read the layers keeps that log.
+ * @param {Seen} seen
+ * @param {Log<Commit & Partial<Changes>>} own
+ * @param {number} limit the greatest number of commits
+ * @param {import('../client/inheritance.js').Inheritance} inheritance
+ * @returns {Promise<NodeHistory>}
+ */
+export async function historyOf({place, at, head}, own, limit, {refusal}) {
+  // The search ends with the oldest own commit: older ones would not fit, or precede the node.
+  const query = {path: place.path, at: at || head, since: own.commits.at(-1)?.time, limit, changes: 1};
+  /** @type {typeof own | null} */
+  const all =
+    place.heir && !place.list && !refusal
+      ? await get('/v1/log', {...query, effective: 'true'}).catch((caught) => {
+          if (asProblem(caught).status === 403) return null;
+          throw caught;
+        })
+      : null;
+  const byId = new Map([...own.commits, ...(all?.commits ?? [])].map((commit) => [commit.id, commit]));
+  const commits = [...byId.values()].sort((a, b) => b.sequence - a.sequence).slice(0, limit);
+  return {
+    commits,
+    pairs: await pairsOf(place, commits),
+    inherited: new Set(commits.map(({id}) => id).filter((id) => !own.commits.some((commit) => commit.id === id))),
+    hasMore: !!(own.next || all?.next) || byId.size > limit,
+    effective: all ? 'true' : '',
+  };
+}
