@@ -216,4 +216,41 @@ class AccessCommandTest {
         assertThat(other.code()).isEqualTo(1);
         assertThat(other.err()).contains("may not drive /devices/b");
     }
+
+    @Test
+    void proposeExtendAndSteerAreExplainedIfTheFileOrTheCommandNamesThem() throws IOException {
+        String file = revtree.file("teams.yaml", """
+                rules:
+                  - {who: "token:a", propose: /devices/**, steer: [web, dns], extend: true}
+                  - {who: ["token:a", "token:b"], write: /devices/**, branches: ["work/*"]}
+                """).toString();
+
+        assertThat(check(file, "/devices/olt-01 --who token:a").lines())
+                .containsSubsequence(
+                        "read       yes: lines 2, 3",
+                        "propose    yes: line 2",
+                        "extend     yes: line 2",
+                        "steer      yes: for dns by line 2",
+                        "steer      yes: for web by line 2");
+        assertThat(check(file, "/devices/olt-01 --who token:a --role read").lines())
+                .contains(
+                        "propose    no: the role is read, in spite of line 2",
+                        "extend     no: the role is read, in spite of line 2",
+                        "steer      no: the role is read, in spite of line 2 for web");
+        assertThat(check(file, "/devices/olt-01 --who token:b").lines())
+                .contains(
+                        "propose    no: branch main is not among the branches of line 3",
+                        "extend     no: no rule grants it",
+                        "steer      no: no rule grants it");
+        for (String right : List.of("propose", "extend", "steer")) {
+            String required = "/devices/olt-01 --require " + right + " --who token:";
+            assertThat(Stream.of("a", "b", "a --role read", "b --role admin")
+                            .map(who -> check(file, required + who).code()))
+                    .as(right)
+                    .containsExactly(0, 1, 1, 0);
+            assertThat(check(EXAMPLE, required + "monitor").out()).containsPattern(right + " +no: no rule grants it");
+            assertThat(check(EXAMPLE, "/devices/olt-01 --who token:monitor").out())
+                    .doesNotContain(right);
+        }
+    }
 }

@@ -318,4 +318,38 @@ class AccessFileSyntaxTest {
                         "token:reader, but that token has the role read",
                         "token:narrow, but its rules");
     }
+
+    @Test
+    void proposeSteerAndExtendAreRightsOfTheirOwn() throws IOException {
+        AccessPolicy policy = open("""
+                        rules:
+                          - {who: "token:a", propose: /devices/**}
+                          - {who: "token:a", steer: web}
+                          - {who: "token:a", steer: [web, dns-2], extend: false}
+                          - {who: "token:a", extend: true}
+                          - {who: "token:b", extend: false}
+                        """).get();
+
+        assertThat(policy.grants(new Identity("a", Ceiling.WRITE)))
+                .map(grant -> grant.propose() + " " + grant.steer() + " " + grant.extend())
+                .containsExactly("[/devices/**] [] false", "[] [web] false", "[] [web, dns-2] false", "[] [] true");
+        // It is no mistake, since a server would keep the last valid file, and with it the right.
+        assertThat(policy.grants(new Identity("b", Ceiling.WRITE))).containsExactly(Grant.reading());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            propose: /device/**   | did you mean /devices/**
+            steer: ["*"]          | is not the name of a reconciler
+            steer: /devices/**    | is not the name of a reconciler
+            steer: {web: /**}     | steer
+            extend: /devices/**   | extend is true or false
+            extend: [true]        | extend
+            """)
+    void aWrongValueOfProposeSteerOrExtendIsOneMistake(String right, String words) {
+        assertThat(problems(("rules: [{who: token:a, " + right + "}]").getBytes(UTF_8)))
+                .singleElement()
+                .asString()
+                .contains(words);
+    }
 }

@@ -15,6 +15,7 @@ import io.revtree.server.policy.AccessRules.Rule;
 import io.revtree.server.policy.AccessText;
 import io.revtree.server.policy.RulesReader;
 import io.revtree.service.access.Access;
+import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Patterns;
 import io.revtree.service.request.RefKind;
@@ -22,10 +23,10 @@ import io.revtree.service.text.Text;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,6 +50,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class AccessCommand extends ServiceCommand {
 
+    private static final List<String> RIGHTS =
+            List.of("read", "write", "propose", "reveal", "approve", "extend", "steer", "drive");
+
     @Parameters(index = "1", paramLabel = "FILE", description = "The access file.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
@@ -66,7 +70,8 @@ public final class AccessCommand extends ServiceCommand {
     @Option(
             names = "--require",
             paramLabel = "RIGHT",
-            description = "Exit with 1 unless the caller may read, write, reveal, approve or drive the path.")
+            description =
+                    "Exit with 1 unless the caller has this right at the path: read, write, propose, reveal, approve, extend, steer or drive.")
     private @Nullable String required;
 
     @Option(
@@ -86,8 +91,6 @@ public final class AccessCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         checkArguments();
-        boolean requiresDrive = "drive".equals(required);
-        Right right = requiresDrive ? null : requiredRight();
         if (withoutSchema) {
             report(read(null), out);
             return;
@@ -119,17 +122,29 @@ public final class AccessCommand extends ServiceCommand {
             Decision decision = new Decision(patterns, rules, identity, branch, place);
             printRules(rules, identity, out);
             for (Right each : Right.values()) {
-                print(each.key(), decision.explain(each), out);
+                if (each != Right.PROPOSE
+                        || isShown("propose", rules, grant -> !grant.propose().isEmpty())) {
+                    print(each.key(), decision.explain(each), out);
+                }
             }
-            if (requiresDrive
-                    || rules.rules().stream()
-                            .anyMatch(rule -> !rule.grant().drive().isEmpty())) {
+            if (isShown("extend", rules, Grant::extend)) {
+                print("extend", decision.explainExtend(), out);
+            }
+            if (isShown("steer", rules, grant -> !grant.steer().isEmpty())) {
+                decision.explainSteer().forEach(answer -> print("steer", answer, out));
+            }
+            if (isShown("drive", rules, grant -> !grant.drive().isEmpty())) {
                 decision.explainDrive().forEach(answer -> print("drive", answer, out));
             }
             print("protected", decision.explainProtection(), out);
-            if ((requiresDrive && !decision.drives()) || (right != null && !decision.has(right))) {
+            if (required != null && !decision.has(required)) {
                 out.flush();
-                throw new CommandFault("the caller may not " + required + " " + place + " on branch " + branch);
+                throw new CommandFault("the caller may not "
+                        + switch (required) {
+                            case "extend" -> "extend the schema";
+                            case "steer" -> "steer any reconciler";
+                            default -> required + " " + place + " on branch " + branch;
+                        });
             }
         }
     }
@@ -144,16 +159,14 @@ public final class AccessCommand extends ServiceCommand {
         if (path == null && (required != null || namedBranch() != null)) {
             throw usage((required != null ? "--require" : "--branch") + " needs a path; add one after the file");
         }
+        if (required != null && !RIGHTS.contains(required)) {
+            throw usage("--require is one of " + String.join(", ", RIGHTS) + ", not " + required);
+        }
     }
 
-    private @Nullable Right requiredRight() {
-        return required == null
-                ? null
-                : Arrays.stream(Right.values())
-                        .filter(right -> right.key().equals(required))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> usage("--require is read, write, reveal, approve or drive, not " + required));
+    /** Returns whether a right gets a line. A file that does not use it is explained without it. */
+    private boolean isShown(String key, AccessRules rules, Predicate<Grant> uses) {
+        return key.equals(required) || rules.rules().stream().map(Rule::grant).anyMatch(uses);
     }
 
     private AccessRules read(@Nullable Patterns patterns) {

@@ -18,6 +18,7 @@ import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,7 +52,16 @@ final class Decision {
         for (Rule rule : file.rules()) {
             if (rule.matches(caller)) {
                 Grant own = rule.grantFor(caller);
-                Grant anywhere = new Grant(own.read(), own.write(), own.reveal(), own.approve(), Grant.ALL_BRANCHES);
+                Grant anywhere = new Grant(
+                        own.read(),
+                        own.write(),
+                        own.reveal(),
+                        own.approve(),
+                        Grant.ALL_BRANCHES,
+                        Map.of(),
+                        own.propose(),
+                        List.of(),
+                        false);
                 byRule.put(rule, ask(anybody -> List.of(anywhere), WRITER));
             }
         }
@@ -79,7 +89,7 @@ final class Decision {
     }
 
     /** Returns whether the caller may drive the place for any reconciler. */
-    boolean drives() {
+    private boolean drives() {
         return caller.ceiling() == Ceiling.ADMIN
                 || reconcilers().anyMatch(name -> drivable(file, name).hasPlace());
     }
@@ -104,8 +114,60 @@ final class Decision {
         return answers.isEmpty() ? List.of("no: no rule grants it") : answers;
     }
 
+    private boolean mayExtend() {
+        return permit(file, caller).mayExtend();
+    }
+
+    /** Returns whether the caller may steer any reconciler. */
+    private boolean maySteer() {
+        Permit permit = permit(file, caller);
+        return permit.isAdmin() || permit.steered().stream().anyMatch(permit::maySteer);
+    }
+
+    /** Returns the answer for {@code extend}, which holds at every path, and its reason. */
+    String explainExtend() {
+        return explain(mayExtend(), "", Grant::extend);
+    }
+
+    /** Returns the answer for {@code steer}, which holds at every path, and its reason, for each reconciler that has one. */
+    List<String> explainSteer() {
+        Permit permit = permit(file, caller);
+        return permit.steered().isEmpty()
+                ? List.of(explain(permit.isAdmin(), "", grant -> false))
+                : permit.steered().stream()
+                        .sorted()
+                        .map(name -> explain(
+                                permit.maySteer(name),
+                                name,
+                                grant -> grant.steer().contains(name)))
+                        .toList();
+    }
+
+    private String explain(boolean isAllowed, String reconciler, Predicate<Grant> grants) {
+        List<Integer> lines = byRule.keySet().stream()
+                .filter(rule -> grants.test(rule.grant()))
+                .map(Rule::line)
+                .toList();
+        if (lines.isEmpty() || caller.ceiling() == Ceiling.ADMIN) {
+            return isAllowed ? "yes: admins need no rule" : "no: no rule grants it";
+        } else if (isAllowed) {
+            return "yes: " + (reconciler.isEmpty() ? "" : "for " + reconciler + " by ") + named(lines);
+        }
+        return "no: the role is read, in spite of " + named(lines) + (reconciler.isEmpty() ? "" : " for " + reconciler);
+    }
+
+    /** Returns whether the caller has a right at the place, given its key in an access file. */
+    boolean has(String key) {
+        return switch (key) {
+            case "extend" -> mayExtend();
+            case "steer" -> maySteer();
+            case "drive" -> drives();
+            default -> has(Right.valueOf(key.toUpperCase(Locale.ROOT)));
+        };
+    }
+
     /** Returns whether the caller has a right on the own fields of the node, or on everything in the container. */
-    boolean has(Right right) {
+    private boolean has(Right right) {
         return right.usable(allowed).hasPlace();
     }
 
@@ -116,8 +178,7 @@ final class Decision {
             return words(extent) + ": admins need no rule";
         }
         List<Integer> matching = lines(right, rule -> true);
-        List<Integer> holding =
-                lines(right, rule -> right != Right.WRITE || rule.grant().writesOn(branch));
+        List<Integer> holding = lines(right, rule -> holdsOnBranch(right, rule));
         if (extent != Extent.NONE) {
             return words(extent) + ": " + named(holding);
         }
@@ -129,6 +190,16 @@ final class Decision {
         }
         return "no: " + (right.granted(allowed) == Extent.NONE ? "the role is read" : "the caller may not read it")
                 + ", in spite of " + named(holding);
+    }
+
+    /** The branches of a rule limit its right to write, and so the right to propose that comes with that. */
+    private boolean holdsOnBranch(Right right, Rule rule) {
+        return switch (right) {
+            case WRITE -> rule.grant().writesOn(branch);
+            case PROPOSE ->
+                ask(anybody -> List.of(rule.grantFor(caller)), WRITER).propose() != Extent.NONE;
+            default -> true;
+        };
     }
 
     private List<Integer> lines(Right right, Predicate<Rule> holds) {

@@ -4,10 +4,11 @@ import io.revtree.Region.Extent;
 import io.revtree.service.access.Allowed;
 import java.util.Locale;
 
-/** The rights that a rule can give, except {@code drive}, which also depends on a reconciler. */
+/** The rights that depend on the path alone: all but {@code extend}, {@code steer} and {@code drive}. */
 enum Right {
     READ,
     WRITE,
+    PROPOSE,
     REVEAL,
     APPROVE;
 
@@ -21,6 +22,7 @@ enum Right {
         return switch (this) {
             case READ -> allowed.read();
             case WRITE -> allowed.write();
+            case PROPOSE -> allowed.propose();
             case REVEAL -> allowed.reveal();
             case APPROVE -> allowed.approve();
         };
