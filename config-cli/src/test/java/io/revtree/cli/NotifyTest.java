@@ -15,9 +15,12 @@ import io.revtree.EarlierLibrary;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.reconciler.Driver;
+import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
 import io.revtree.server.ServerMetrics;
 import io.revtree.server.TestServers;
+import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.StoreUrl;
@@ -28,10 +31,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -314,5 +320,83 @@ class NotifyTest {
             assertThat(inbox.first("/hunter2").body())
                     .contains("\"tree\":\"staging\"", "\"store\":\"postgres://db/copy\"");
         }
+    }
+
+    @Test
+    void aProposalIsAnnouncedOnceForEachApprovalThatMakesItReady() throws IOException {
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        Map<String, CommandLineRun> shells = new HashMap<>();
+        Path access = file("access.yaml", """
+                rules: [{who: ["token:anna", "token:ben", "token:carla", "token:dora"], write: /**, approve: /**}]
+                protect: [{branch: main, paths: /devices/**, approvals: 2}]
+                """);
+        Path receivers = file("notify.yaml", """
+                page: https://config.example
+                receivers:
+                  chat: {url: '%s', format: slack, events: [ready]}
+                  ops: {url: '%s', secret: %s, events: [ready, proposal]}
+                """.formatted(inbox.url("/slack"), inbox.url("/ops"), SECRET));
+        try (RevtreeServer server = TestServers.builder(root)
+                .tokens(tokens)
+                .access(AccessFile.open(access, root))
+                .notifications(receivers)
+                .start()) {
+            for (String name : List.of("anna", "ben", "carla", "dora")) {
+                shells.put(
+                        name,
+                        new CommandLineRun(folder)
+                                .with("REVTREE_STORE", "")
+                                .with("REVTREE_SERVER", server.uri().toString())
+                                .with("REVTREE_TOKEN", tokens.add(name, Role.WRITE)));
+            }
+            CommandLineRun anna = Objects.requireNonNull(shells.get("anna"));
+            root.branch("work", "main").setField("/devices/olt-1", "vlan", 7);
+            assertThat(anna.run("propose", "work", "-m", "VLAN 7").code()).isZero();
+            inbox.first("/ops");
+            Consumer<String> approve = name -> {
+                String expect = anna.run("proposals", "1").out().replaceFirst("(?s).*\nchange (\\w+).*", "--expect=$1");
+                assertThat(Objects.requireNonNull(shells.get(name))
+                                .run("approve", "1", expect)
+                                .code())
+                        .isZero();
+                awaitTwoRounds(anna);
+            };
+
+            // Too few approvals, enough, the last one again, and a surplus one.
+            Stream.of("ben", "carla", "carla", "dora").forEach(approve);
+            root.branch("work").setField("/devices/olt-1", "vlan", 8);
+            Stream.of("dora", "ben").forEach(approve);
+
+            assertThat(toOps("proposal.ready"))
+                    .map(data -> data.get("reason").getAsString() + " "
+                            + data.get("link").getAsString())
+                    .containsExactly(
+                            "approved by carla https://config.example/proposals/1",
+                            "approved by ben https://config.example/proposals/1");
+            assertThat(inbox.first("/slack").json().toString())
+                    .contains("Proposal 1 is ready to land: VLAN 7 — anna; approved by carla (/devices/olt-1)");
+        }
+    }
+
+    /** The kinds of a receiver take turns, so between two further events of one kind it has read the records of all others. */
+    private void awaitTwoRounds(CommandLineRun shell) {
+        for (int round = 0; round < 2; round++) {
+            int opened = toOps("proposal.opened").size();
+            assertThat(shell.run("set", "/", "name=n" + opened, "--propose").code())
+                    .isZero();
+            RunningCommand.await(() -> toOps("proposal.opened").size() > opened, inbox.posts::toString);
+        }
+    }
+
+    private List<JsonObject> toOps(String type) {
+        return inbox.posts.stream()
+                .filter(post -> post.path().equals("/ops")
+                        && post.json()
+                                .getAsJsonObject()
+                                .get("type")
+                                .getAsString()
+                                .equals(type))
+                .map(post -> post.verified(SECRET))
+                .toList();
     }
 }

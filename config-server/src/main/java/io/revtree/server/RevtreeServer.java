@@ -608,10 +608,7 @@ public final class RevtreeServer implements AutoCloseable {
             Access access = new Access(root, policies, known.without(trusted::hasRemoved)).served();
             Identity itself = new Identity("", Identity.Ceiling.ADMIN);
             Notifier notifier = new Notifier(
-                    root,
-                    receivers,
-                    EventOrigin.of(treeName, storeUrl),
-                    () -> access.permit(itself, Audit.NONE).reconcilers());
+                    root, receivers, EventOrigin.of(treeName, storeUrl), () -> access.permit(itself, Audit.NONE));
             Admissions admissions = new Admissions(callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches(new LiveNodes(root, service));

@@ -44,9 +44,9 @@ class PackageOrderTest {
             "io.revtree.service.folder",
             "io.revtree.service.table",
             AGENT,
-            NOTIFY,
             FILTER,
             REVIEW,
+            NOTIFY,
             ADVICE,
             ROOT,
             LIVE);

@@ -133,7 +133,7 @@ public final class ReceiversReader {
             named.refuse("paths-for needs paths; add patterns, or remove it");
         } else if (kinds.contains(EventKind.HALT) || kinds.contains(EventKind.BRAKE)) {
             named.refuse(
-                    "a halt or a brake also holds back targets that it does not name; write commit, proposal, comment or rollback");
+                    "a halt or a brake also holds back targets that it does not name; write commit, proposal, ready, comment or rollback");
         } else if (!kinds.isEmpty() && kinds.stream().noneMatch(events::contains)) {
             named.refuse("paths-for names none of the receiver's events; name one, or remove it with paths");
         }
@@ -183,7 +183,7 @@ public final class ReceiversReader {
                 .filter(kind -> kind.word().equals(text))
                 .findAny()
                 .orElseThrow(() -> new IllegalArgumentException("there is no kind of event " + text
-                        + "; write commit, proposal, comment, rollback, halt or brake"));
+                        + "; write commit, proposal, ready, comment, rollback, halt or brake"));
     }
 
     private static URI page(String text) {

@@ -4,8 +4,8 @@ import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.service.access.Permit;
 import io.revtree.service.notify.EventSource.Advance;
-import io.revtree.status.Reconcilers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class EventCursor {
             EventReceiver receiver,
             EventSender sender,
             EventKind kind,
-            Supplier<Reconcilers> reconcilers) {
+            Supplier<Permit> server) {
         this.records = records;
         this.receiver = receiver;
         this.sender = sender;
@@ -69,9 +69,11 @@ final class EventCursor {
         // Servers of several branches may share a file. The name of a branch can be too long for the ref.
         this.name = receiver.name() + "/" + kind.word() + (kind == EventKind.COMMIT ? "-" + uuid(root.name()) : "");
         this.source = switch (kind) {
-            case HALT, BRAKE -> new AlarmEvents(root, records, kind, reconcilers);
+            case HALT, BRAKE ->
+                new AlarmEvents(root, records, kind, () -> server.get().reconcilers());
             case ROLLBACK -> new RollbackEvents(root, records, receiver.pathsOf(kind));
             case PROPOSAL -> new ProposalEvents(root, records, receiver.pathsOf(kind));
+            case READY -> new ReadyEvents(root, records, receiver.pathsOf(kind), server);
             case COMMENT -> new CommentEvents(root, records, receiver.pathsOf(kind));
             case COMMIT -> new CommitEvents(root, records, receiver.pathsOf(kind));
         };

@@ -8,6 +8,7 @@ public enum EventKind {
     BRAKE,
     ROLLBACK,
     PROPOSAL,
+    READY,
     COMMENT,
     COMMIT;
 

@@ -48,7 +48,7 @@ public final class Notification {
     static Notification gap(EventKind kind, Instant time, String reason) {
         String route = switch (kind) {
             case HALT, BRAKE -> "/reconcilers";
-            case PROPOSAL, COMMENT -> "/proposals?all=1";
+            case PROPOSAL, READY, COMMENT -> "/proposals?all=1";
             case ROLLBACK, COMMIT -> "/log";
         };
         return new Notification("gap", time, "Some " + kind.word() + " events may be missing", route)

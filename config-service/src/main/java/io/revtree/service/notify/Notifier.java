@@ -4,7 +4,10 @@ import io.revtree.ConfigRoot;
 import io.revtree.UnreadableTreeException;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.status.Reconcilers;
+import io.revtree.service.access.Access;
+import io.revtree.service.access.Audit;
+import io.revtree.service.access.Identity;
+import io.revtree.service.access.Permit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -18,23 +21,26 @@ public final class Notifier implements AutoCloseable {
 
     /** Creates a notifier whose events do not name their origin. */
     public Notifier(ConfigRoot root, List<EventReceiver> receivers) {
-        this(root, receivers, new EventOrigin("", "", ""), root::reconcilers);
+        this(
+                root,
+                receivers,
+                new EventOrigin("", "", ""),
+                () -> Access.byRoles(root).permit(new Identity("", Identity.Ceiling.ADMIN), Audit.NONE));
     }
 
     /**
      * Stores the positions of new receivers, which thus hear of everything that happens after this call.
      *
-     * @param reconcilers returns the status that explains halts, under the protections that are in force
+     * @param server returns an admin's permit under the protections in force, which decide on remedies and approvals
      * @throws UnreadableTreeException if the tree has format version 1
      */
-    public Notifier(
-            ConfigRoot root, List<EventReceiver> receivers, EventOrigin origin, Supplier<Reconcilers> reconcilers) {
+    public Notifier(ConfigRoot root, List<EventReceiver> receivers, EventOrigin origin, Supplier<Permit> server) {
         if (!receivers.isEmpty() && !root.proposalRecords().areSupported()) {
             throw new UnreadableTreeException(
                     "notifications need format version 2, and the tree has version 1; run revtree upgrade");
         }
         loops = receivers.stream()
-                .map(receiver -> new ReceiverLoop(root, Bridge.CORE.events(root), receiver, origin, reconcilers))
+                .map(receiver -> new ReceiverLoop(root, Bridge.CORE.events(root), receiver, origin, server))
                 .toList();
     }
 

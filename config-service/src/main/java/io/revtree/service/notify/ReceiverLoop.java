@@ -5,7 +5,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
-import io.revtree.status.Reconcilers;
+import io.revtree.service.access.Permit;
 import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -42,13 +42,13 @@ final class ReceiverLoop {
             EventRecords records,
             EventReceiver receiver,
             EventOrigin origin,
-            Supplier<Reconcilers> reconcilers) {
+            Supplier<Permit> server) {
         this.records = records;
         this.name = receiver.name();
         this.sender = new EventSender(receiver.endpoint(), origin);
         this.cursors = receiver.kinds().stream()
                 .sorted()
-                .map(kind -> new EventCursor(root, records, receiver, sender, kind, reconcilers))
+                .map(kind -> new EventCursor(root, records, receiver, sender, kind, server))
                 .toList();
         this.thread = SystemCalls.daemon(this::run, "revtree-notify-" + name);
     }
