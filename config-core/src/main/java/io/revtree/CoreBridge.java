@@ -24,6 +24,7 @@ import io.revtree.status.Reconcilers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -210,8 +211,9 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
-    public Reconcilers reconcilers(ConfigRoot root, Region readable, BiPredicate<String, CommitId> isProtected) {
-        return root.parts().ledgers().within(readable.set()).protecting(isProtected);
+    public Reconcilers reconcilers(
+            ConfigRoot root, Region readable, BiPredicate<String, CommitId> isProtected, Set<String> steered) {
+        return root.parts().ledgers().within(readable.set()).served(isProtected, steered);
     }
 
     @Override

@@ -165,7 +165,7 @@ public record Rollout(
         SOAKING,
         /** The wave waits for the verdict of the check, or for a sign of life from its agents. */
         CHECKING,
-        /** The wave waits for a correction, a rollback or an admin. */
+        /** The wave waits for a correction, a rollback or an operator. */
         HALTED
     }
 

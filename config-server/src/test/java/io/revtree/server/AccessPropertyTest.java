@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The two promises of rights, for random trees, rules and requests. Two trees that differ only in what a caller may not read give
@@ -110,10 +112,7 @@ class AccessPropertyTest {
     void hiddenDataChangesNoAnswerAndNoRequestExceedsItsRights() throws IOException {
         Keyring keys = Keyring.generate(folder.resolve("tree.key"));
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
-        Map<String, String> logins = Map.of(
-                CALLER, tokens.add(CALLER, Role.WRITE),
-                COLLEAGUE, tokens.add(COLLEAGUE, Role.WRITE),
-                ADMIN, tokens.add(ADMIN, Role.ADMIN));
+        Map<String, String> logins = logins(tokens);
 
         for (int i = 0;
                 i < SEEDS
@@ -144,12 +143,7 @@ class AccessPropertyTest {
                 for (int next = 0; next < lines.size() && writes(one).equals(writes(other)); next++) {
                     RequestLine line = lines.get(next);
                     RequestLine request = new RequestDraw(random, rules, histories, one, line).request();
-                    log.reset();
-                    try {
-                        check(line, request, twins, rules);
-                    } catch (AssertionError e) {
-                        throw new AssertionError(request + "\n" + e.getMessage() + "\n" + log.toString(UTF_8), e);
-                    }
+                    check(line, request, twins, rules, "");
                 }
                 unseenVerdicts.removeAll(DriveCheck.run(one, rules));
             } catch (AssertionError | RuntimeException e) {
@@ -164,6 +158,50 @@ class AccessPropertyTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("ci")
+    void steerOrExtendAloneShowsNothingOfTheTree(boolean steers) throws IOException {
+        Keyring keys = Keyring.generate(folder.resolve("tree.key"));
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        Random random = new Random(FIRST_SEED * 0x9E3779B97F4A7C15L);
+        RandomRules rules = new RandomRules(List.of(RandomRules.ofTeam(List.of(), steers, !steers)), List.of());
+        Map<String, String> logins = logins(tokens);
+        try (Twin one = new Twin(keys, steers);
+                Twin other = new Twin(keys, steers)) {
+            List<Twin> twins = List.of(one, other);
+            // The histories need a writer, whose rules decide where the twins differ.
+            TwinHistories histories = new TwinHistories(random, RandomRules.of(random), twins);
+            histories.write();
+            one.serve(rules, tokens, logins);
+            other.serve(rules, tokens, logins);
+            for (RequestLine line : table) {
+                check(
+                        line,
+                        new RequestDraw(random, rules, histories, one, line).request(),
+                        twins,
+                        rules,
+                        "seed " + FIRST_SEED + ", ");
+            }
+        }
+    }
+
+    private static Map<String, String> logins(TokenFile tokens) throws IOException {
+        return Map.of(
+                CALLER, tokens.add(CALLER, Role.WRITE),
+                COLLEAGUE, tokens.add(COLLEAGUE, Role.WRITE),
+                ADMIN, tokens.add(ADMIN, Role.ADMIN));
+    }
+
+    private void check(RequestLine line, RequestLine request, List<Twin> twins, RandomRules rules, String context) {
+        log.reset();
+        try {
+            check(line, request, twins, rules);
+        } catch (AssertionError e) {
+            throw new AssertionError(context + request + "\n" + e.getMessage() + "\n" + log.toString(UTF_8), e);
+        }
+    }
+
     /** Returns the requests for the reviews that are made to have advice, since chance seldom picks them. */
     private static List<RequestLine> reviews(Twin twin) {
         return twin.state().proposals().values().stream()
@@ -175,6 +213,8 @@ class AccessPropertyTest {
 
     private void check(RequestLine line, RequestLine request, List<Twin> twins, RandomRules rules) {
         List<Answer> answers = new ArrayList<>();
+        boolean isSteering =
+                rules.maySteer("push") && request.toString().matches(".*(/pause|/resume|(Pause|Resume)Reconciler).*");
         boolean mayDiffer = false;
         boolean hasHiddenHeirs = false;
         boolean hasHiddenReach = false;
@@ -189,7 +229,11 @@ class AccessPropertyTest {
             assertThat(answer.isCrash()).as("a crash: %s", answer).isFalse();
             assertThat(answer.text()).doesNotContain(EstateTree.MARKER);
             ComparedAdvice.check(answer, rules);
-            before.checkChangesTo(twin.state(), twin, rules, request);
+            if (isSteering) {
+                assertThat(twin.state().branches()).isEqualTo(before.branches());
+            } else {
+                before.checkChangesTo(twin.state(), twin, rules, request);
+            }
             mayDiffer |= AllowedDifferences.isRefusalByHiddenNodes(request, answer, rules)
                     || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, twin, rules);
             hasHiddenReach |= AllowedDifferences.mayReachByHiddenPart(answer, before, twin, rules);
@@ -209,7 +253,9 @@ class AccessPropertyTest {
             assertThat(texts.get(0)).isEqualTo(texts.get(1));
             advice.add(answers.get(0));
         }
-        if (line.kind() == RequestLine.Kind.ADMIN) {
+        if (isSteering) {
+            assertThat(answers).allMatch(Answer::isSuccess);
+        } else if (line.kind() == RequestLine.Kind.ADMIN) {
             assertThat(answers).allMatch(Answer::isRefusal);
             answers = twins.stream().map(twin -> sendAsAdmin(twin, request)).toList();
         }

@@ -153,6 +153,14 @@ class AuditLogTest {
                         .POST(HttpRequest.BodyPublishers.noBody()));
             }
 
+            for (String action : List.of("pause", "resume")) {
+                for (String token : List.of(anna, admin)) {
+                    network.send(network.to("/v1/reconcilers/push/" + action)
+                            .header("Authorization", token)
+                            .POST(HttpRequest.BodyPublishers.noBody()));
+                }
+            }
+
             assertThat(stopped.getRollouts().getOpen(0).getReason()).isEqualTo("stopped by ada");
             assertThat(freed.getFreed()).isEqualTo(2);
         }
@@ -161,7 +169,9 @@ class AuditLogTest {
                         "ada push stop - -",
                         "ada push now - /devices",
                         "ada push next 1 -",
-                        "ada push give-up - /devices");
+                        "ada push give-up - /devices",
+                        "ada push pause - -",
+                        "ada push resume - -");
     }
 
     @Test

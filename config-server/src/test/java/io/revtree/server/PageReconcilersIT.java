@@ -423,7 +423,7 @@ class PageReconcilersIT {
                 }
             }
             try (Browser paul = guarded.logIn("paul", Role.WRITE, place)) {
-                paul.find(".reconciler .warning", "an admin can see why");
+                paul.find(".reconciler .warning", "seeing why needs the right steer");
                 assertThat(paul.all(".halt")).isEmpty();
             }
             try (Browser anna = guarded.logIn("anna", Role.WRITE, place)) {
@@ -433,6 +433,27 @@ class PageReconcilersIT {
                 assertThat(anna.find(".review .changes").getText()).contains(FIRST, "vlan", "model");
             }
             assertThat(guarded.vlan(FIRST)).isEqualTo(4010);
+        }
+    }
+
+    @Test
+    void theRightToSteerAloneGivesTheButtonsAndTheWaves(@TempDir Path folder) throws Exception {
+        try (GuardedNetwork guarded = new GuardedNetwork(folder);
+                Reconciler push = startWithWaves(guarded.root, "main")) {
+            commitTwoSuspects(guarded.root, "main");
+            List<String> none = List.of();
+            guarded.enforce(caller -> List.of(new Grant(
+                    none, none, none, none, Grant.ALL_BRANCHES, Map.of(), none, List.of(push.name()), false)));
+            try (Browser duty = guarded.logIn("duty", Role.WRITE, "/reconcilers")) {
+                duty.find(".halt", "1 hidden target");
+                duty.find(".waves", "1 of 1 failed");
+                assertThat(duty.find("main").getText()).doesNotContain(FIRST, "Carla", "Renumber");
+                duty.find(".reconciler button", "Pause").click();
+                duty.find(".reconciler .warning", "paused by duty");
+                duty.find(".rollout button", "Pass wave 1").click();
+                duty.find("dialog button", "Pass the wave").click();
+                duty.awaitGone(".halt");
+            }
         }
     }
 

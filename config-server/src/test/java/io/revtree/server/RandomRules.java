@@ -56,7 +56,15 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
                 .toList();
         grants.add(new Grant(
                 List.of(), List.of(), List.of(), List.of(), Grant.ALL_BRANCHES, Map.of("pull", driven, "push", ALL)));
+        grants.add(ofTeam(patterns(own, 0, 1), own.nextBoolean(), own.nextBoolean()));
         return new RandomRules(grants, protections);
+    }
+
+    /** Returns a grant of the rights to propose, to steer the reconciler "push" and to extend. */
+    static Grant ofTeam(List<String> propose, boolean steers, boolean extend) {
+        List<String> none = List.of();
+        return new Grant(
+                none, none, none, none, Grant.ALL_BRANCHES, Map.of(), propose, steers ? List.of("push") : none, extend);
     }
 
     static <T> T pick(Random random, List<T> choices) {
@@ -105,7 +113,13 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
     }
 
     boolean mayRead(String node) {
-        return ofCaller.stream().anyMatch(grant -> matches(grant.read(), node) || matches(grant.write(), node));
+        return ofCaller.stream()
+                .anyMatch(grant ->
+                        matches(grant.read(), node) || matches(grant.write(), node) || matches(grant.propose(), node));
+    }
+
+    boolean maySteer(String reconciler) {
+        return ofCaller.stream().anyMatch(grant -> grant.steer().contains(reconciler));
     }
 
     /** Returns whether a node is readable with all that can be below it. */

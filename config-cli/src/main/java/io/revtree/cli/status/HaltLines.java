@@ -24,6 +24,8 @@ record HaltLines(RolloutHalt halt, Output out, UnaryOperator<String> nextCommand
         if (!halt.causes().isEmpty()) {
             long more = halt.failed() - halt.causes().size();
             line("failed", String.join(", ", halt.causes()) + (more > 0 ? " and " + more + " more" : ""));
+        } else if (halt.failed() > 0) {
+            line("failed", Text.count(halt.failed(), "hidden target", "hidden targets"));
         }
         List<String> error = StatusLines.linesOf(halt.error());
         error.stream().limit(ERROR_LINES_MAX).forEach(each -> out.line("      | " + each));

@@ -32,7 +32,7 @@ public final class RetryCommand extends ReconcilerCommand {
     @Option(
             names = "--give-up",
             description =
-                    "Drop the pending removals at or below PATH, for hosts that are gone. This needs the role admin.")
+                    "Drop the pending removals at or below PATH, for hosts that are gone. This needs the role admin or the right steer.")
     private boolean givesUp;
 
     @Override

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "next passes the current wave without its soak and its check, even if it is halted."
                     + " stop halts all open roll-outs until you run next."
                     + " now lets the held targets at or below PATH get their newest state at once, and prints the commits that"
-                    + " this sends; without PATH, it frees all and ends every halt. These three need the role admin."
+                    + " this sends; without PATH, it frees all and ends every halt. These three need the role admin or the right steer."
         },
         footer = {
             "",
@@ -85,7 +85,7 @@ public final class RolloutCommand extends ReconcilerCommand {
                 throw new CommandFault("the reconciler " + name + " has no waves; start it with --waves");
             }
             switch (Objects.requireNonNullElse(action, "")) {
-                case "next" -> next(reconcilers, rollouts.open());
+                case "next" -> next(reconcilers, rollouts);
                 case "stop" -> reconcilers.stopRollouts(name, author.name(terminal()));
                 case "now" -> now(tree, out);
                 default -> new RolloutLines(rollouts, out, this::nextCommand).printWaves(status);
@@ -111,13 +111,14 @@ public final class RolloutCommand extends ReconcilerCommand {
         }
     }
 
-    private void next(Reconcilers reconcilers, List<Rollout> open) {
-        Rollout chosen = open.stream()
+    private void next(Reconcilers reconcilers, Rollouts rollouts) {
+        boolean mayBeHidden = rollouts.open().isEmpty() && (rollouts.halted() != null || rollouts.held() > 0);
+        Rollout chosen = rollouts.open().stream()
                 .filter(each -> number == null || each.number() == number)
                 .reduce((older, newer) -> newer.phase() == Rollout.Phase.HALTED ? newer : older)
-                .orElseThrow(
-                        () -> new CommandFault(name + " has no open roll-out" + (number == null ? "" : " " + number)
-                                + " that you can see; " + nextCommand("rollout " + name) + " lists them"));
+                .orElseThrow(() -> new CommandFault(name + " has no open roll-out"
+                        + (number == null ? "" : " " + number) + " that you can see; " + nextCommand("rollout " + name)
+                        + " lists them" + (mayBeHidden ? " for those who have the right steer" : "")));
         reconcilers.passWave(name, chosen.number(), chosen.wave());
         note("roll-out " + chosen.number() + " has passed " + RolloutLines.presentWave(chosen));
     }
@@ -135,7 +136,7 @@ public final class RolloutCommand extends ReconcilerCommand {
         }
         if (!targets.isComplete()) {
             out.flush();
-            note("older commits may be sent too");
+            note("other commits may be sent too");
         }
     }
 }

@@ -54,7 +54,7 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
         printHolds();
     }
 
-    /** A caller who reads a part of the tree sees no roll-out even if one is open. */
+    /** A caller who reads a part of the tree, and may not steer, sees no roll-out even if one is open. */
     private String withoutRollouts(ReconcilerStatus status) {
         if (rollouts.held() > 0) {
             return Text.count(rollouts.held(), "target is", "targets are") + " held";

@@ -47,6 +47,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -265,8 +266,10 @@ public interface Bridge {
      * Returns {@link ConfigRoot#reconcilers(Region)} for a server.
      *
      * @param isProtected whether a commit has changed nodes that only a proposal may change on a branch, so that its revert is a proposal too
+     * @param steered the names of the reconcilers whose waves and halts the caller sees, without their hidden parts
      */
-    Reconcilers reconcilers(ConfigRoot root, Region readable, BiPredicate<String, CommitId> isProtected);
+    Reconcilers reconcilers(
+            ConfigRoot root, Region readable, BiPredicate<String, CommitId> isProtected, Set<String> steered);
 
     /** Returns the targets of a reconciler that commits have made due, as far as they are known. */
     Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits);

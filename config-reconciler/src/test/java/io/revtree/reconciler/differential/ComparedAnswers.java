@@ -42,7 +42,10 @@ final class ComparedAnswers {
                     "the error is hidden, because you may" + " not read all nodes that the call has read"),
             Map.entry("was taken back", "was rolled back"),
             Map.entry("mend the cause", "fix the cause"),
-            Map.entry("an admin sees why", "an admin can see why"),
+            Map.entry("work; an admin sees why", "work; an admin can see why"),
+            Map.entry("out; an admin sees why", "out; an admin can see why"),
+            Map.entry("halted; an admin sees why", "halted; seeing why needs the right steer"),
+            Map.entry("an admin can resume it", "resuming needs the right steer"),
             Map.entry("if the name is a slip", "if the name is a mistake"));
 
     private ComparedAnswers() {}

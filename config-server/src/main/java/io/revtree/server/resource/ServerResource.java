@@ -1,12 +1,12 @@
 package io.revtree.server.resource;
 
-import io.revtree.Region;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.Reply;
 import io.revtree.server.login.Sessions;
 import io.revtree.service.access.Permit;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -36,13 +36,22 @@ public final class ServerResource {
             }
             out.name("has_policy").value(permit.hasPolicy());
             out.name("has_rules").value(permit.isByRules());
-            out.name("has_rights").value(permit.readable() != Region.NONE);
+            out.name("has_rights").value(permit.hasAnyRight());
             out.name("reads_all").value(permit.readsAll());
             out.name("can_write").value(permit.writesAnywhere());
             out.name("can_reveal").value(call.tree().canReveal());
+            List<String> steered =
+                    permit.steered().stream().filter(permit::maySteer).sorted().toList();
+            if (!steered.isEmpty()) {
+                out.name("steers").beginArray();
+                for (String name : steered) {
+                    out.value(name);
+                }
+                out.endArray();
+            }
             out.name("session").value(Sessions.isInSession(call.request()));
             out.name("branch").value(call.tree().branch());
-            if (!treeName.isEmpty() && permit.readable() != Region.NONE) {
+            if (!treeName.isEmpty() && permit.hasAnyRight()) {
                 out.name("tree").value(treeName);
             }
         });

@@ -15,6 +15,7 @@ import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -138,9 +139,12 @@ public final class Permit {
 
     /** Returns whether the caller may pause a reconciler and steer its roll-outs. */
     public boolean maySteer(String reconciler) {
-        return isAdmin()
-                || (caller.ceiling() != Ceiling.READ
-                        && grants.stream().anyMatch(grant -> grant.steer().contains(reconciler)));
+        return isAdmin() || (caller.ceiling() != Ceiling.READ && steered().contains(reconciler));
+    }
+
+    /** Returns the reconcilers that rules let the caller steer. With the role read, it only sees their waves and halts. */
+    public Set<String> steered() {
+        return grants.stream().flatMap(grant -> grant.steer().stream()).collect(Collectors.toSet());
     }
 
     /** Returns the whole changes of the commits that can still be rolled back on a branch. */
@@ -197,7 +201,7 @@ public final class Permit {
 
     /** Returns the reconcilers with the targets that the caller may read. Their remedies are proposals where the policy asks for one. */
     public Reconcilers reconcilers() {
-        return Bridge.CORE.reconcilers(access.root(), readable(), this::hasChangedProtected);
+        return Bridge.CORE.reconcilers(access.root(), readable(), this::hasChangedProtected, steered());
     }
 
     private boolean hasChangedProtected(String branch, CommitId commit) {
@@ -301,9 +305,14 @@ public final class Permit {
                 : null;
     }
 
-    /** Refuses a caller to whom no rule grants anything to read. A valid login alone grants nothing. */
+    /** Returns whether the caller has anything to read or to steer. A valid login alone grants nothing. */
+    public boolean hasAnyRight() {
+        return readable() != Region.NONE || !steered().isEmpty();
+    }
+
+    /** Refuses a caller without {@linkplain #hasAnyRight any right}. */
     public void requireAnyRight() {
-        if (readable() == Region.NONE) {
+        if (!hasAnyRight()) {
             boolean drives = grants.stream().anyMatch(grant -> !grant.drive().isEmpty());
             throw RequestException.forbidden("no rule grants " + caller.name()
                     + (drives ? " the right to read, which drive does not include; " : " anything; ")

@@ -1,10 +1,15 @@
 package io.revtree.service.filter;
 
+import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
 import io.revtree.Region;
 import io.revtree.service.access.Permit;
+import io.revtree.service.request.RequestException;
 import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
@@ -13,9 +18,13 @@ import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The reconcilers for a caller for whom rules decide: with the readable targets alone, of which it retries the writable. Thread-safe. */
+/**
+ * The reconcilers for a caller who is not an admin: with the readable targets alone, of which it retries the writable. The right
+ * {@code steer} acts on all targets. Thread-safe.
+ */
 public final class PermittedReconcilers implements Reconcilers {
 
     private final ConfigRoot root;
@@ -58,8 +67,9 @@ public final class PermittedReconcilers implements Reconcilers {
         return readable.unsent(name, path);
     }
 
+    /** A caller who only steers reads nothing, and gets an empty list for the root. */
     private void require(String name, String path) {
-        if (filter.hides()) {
+        if (filter.hides() && !path.equals("/")) {
             filter.require(head(status(name)), path);
         }
     }
@@ -87,6 +97,9 @@ public final class PermittedReconcilers implements Reconcilers {
     }
 
     private Reconcilers writable(String name, String path) {
+        if (!permit.isByRules() && permit.writesAnywhere()) {
+            return readable;
+        }
         ReconcilerStatus status = status(name);
         Region writable = permit.writable(status.branch());
         Region.Extent extent = writable.extent(head(status), path);
@@ -100,38 +113,73 @@ public final class PermittedReconcilers implements Reconcilers {
 
     @Override
     public void pause(String name, String author) {
-        permit.requireAdmin("pause a reconciler");
+        requireSteer(name, "pause");
         readable.pause(name, author);
     }
 
     @Override
     public void resume(String name) {
-        permit.requireAdmin("resume a reconciler");
+        requireSteer(name, "resume");
         readable.resume(name);
     }
 
     @Override
     public void passWave(String name, long rollout, int wave) {
-        permit.requireAdmin("pass a wave");
+        requireSteerAt(name, "/", "pass a wave of");
         readable.passWave(name, rollout, wave);
     }
 
     @Override
     public void stopRollouts(String name, String author) {
-        permit.requireAdmin("stop a roll-out");
+        requireSteerAt(name, "/", "stop the roll-outs of");
         readable.stopRollouts(name, author);
     }
 
     @Override
     public FreedTargets free(String name, String path) {
-        permit.requireAdmin("free held targets");
-        return readable.free(name, path);
+        requireSteerAt(name, path, "free the held targets of");
+        FreedTargets all = root.reconcilers().free(name, path);
+        List<CommitId> shown = all.commits().stream().filter(this::isShown).toList();
+        return new FreedTargets(all.freed(), shown, all.isComplete() && shown.equals(all.commits()));
+    }
+
+    private boolean isShown(CommitId id) {
+        Commit seen = filter.commit(root.at(id.toString()).commit());
+        return !seen.equals(seen.withPlaceOnly());
     }
 
     @Override
     public long giveUp(String name, String path) {
-        permit.requireAdmin("give up a removal");
-        return readable.giveUp(name, path);
+        requireSteerAt(name, path, "give up a removal of");
+        return root.reconcilers().giveUp(name, path);
+    }
+
+    private void requireSteer(String name, String verb) {
+        if (!permit.isByRules()) {
+            permit.requireAdmin(verb + " " + name);
+        } else if (!permit.maySteer(name)) {
+            throw RequestException.forbidden(permit.caller().name() + " may not " + verb + " " + name + "; "
+                    + Objects.requireNonNullElse(permit.warning(), "ask an admin for the right steer"));
+        }
+    }
+
+    /** Any path but the root must have a readable target, or the answer would tell whether a hidden one exists. */
+    private void requireSteerAt(String name, String path, String verb) {
+        requireSteer(name, verb);
+        if (!filter.hides()) {
+            return;
+        }
+        ReconcilerStatus status = status(name);
+        if (status.commit() == null) { // the ledger's own refusal would give the reason
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT, "the reconciler " + name + " cannot work; an admin can see why");
+        } else if (!ConfigPath.parse(path).isRoot()
+                && readable.targets(name, new TargetQuery(path, false, null, 1)).isEmpty()) {
+            throw new ReconcilerException(
+                    FaultKind.NOT_FOUND,
+                    "the reconciler " + name + " has no target at " + path
+                            + " that you may read; give one, or / for all targets");
+        }
     }
 
     @Override

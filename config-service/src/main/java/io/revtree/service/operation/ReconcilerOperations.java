@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -207,7 +206,7 @@ public interface ReconcilerOperations {
      * @param path a target or a node above targets, such as {@code /devices/olt-01}; applied ones are called again too
      * @param all instead of a path: all targets that have failed or drifted
      * @param giveUp whether to drop the pending removals at the path instead, for devices that are gone. This needs the role
-     *     admin, and is audited
+     *     admin or the right steer, and is audited
      */
     @Served(rpc = "RetryTargets", method = "POST", path = "/v1/reconcilers/{name}/retry", role = WRITE)
     record RetryTargets(
@@ -220,17 +219,12 @@ public interface ReconcilerOperations {
             }
             Reconcilers reconcilers = call.tree().reconcilers();
             if (giveUp) {
-                call.permit().requireAdmin("give up a removal");
                 if (path == null) {
                     throw new IllegalArgumentException("give_up needs a path");
                 }
                 long dropped = reconcilers.giveUp(name, path);
-                call.permit()
-                        .audit()
-                        .record(
-                                "rollout",
-                                new TreeMap<>(Map.<String, Object>of(
-                                        "reconciler", name, "action", "give-up", "path", path, "dropped", dropped)));
+                RolloutOperations.audit(
+                        call, Map.of("reconciler", name, "action", "give-up", "path", path, "dropped", dropped));
                 return new RetryCount(dropped);
             }
             return new RetryCount(path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path));
@@ -240,22 +234,24 @@ public interface ReconcilerOperations {
     /** The number of targets that have become due, or were given up. */
     record RetryCount(long retried) {}
 
-    /** Pauses a reconciler, and records the caller's name. Open calls go on. */
-    @Served(rpc = "PauseReconciler", method = "POST", path = "/v1/reconcilers/{name}/pause", role = ADMIN)
+    /** Pauses a reconciler, and records the caller's name. Open calls go on. It is for admins and callers with the right steer. */
+    @Served(rpc = "PauseReconciler", method = "POST", path = "/v1/reconcilers/{name}/pause", role = WRITE)
     record PauseReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
         @Override
         public ReconcilerStatus run(Context call) {
             call.tree().reconcilers().pause(name, call.permit().caller().name());
+            RolloutOperations.audit(call, Map.of("reconciler", name, "action", "pause"));
             return call.tree().reconcilers().status(name);
         }
     }
 
-    /** Resumes a paused reconciler. */
-    @Served(rpc = "ResumeReconciler", method = "POST", path = "/v1/reconcilers/{name}/resume", role = ADMIN)
+    /** Resumes a paused reconciler. It is for admins and callers with the right steer. */
+    @Served(rpc = "ResumeReconciler", method = "POST", path = "/v1/reconcilers/{name}/resume", role = WRITE)
     record ResumeReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
         @Override
         public ReconcilerStatus run(Context call) {
             call.tree().reconcilers().resume(name);
+            RolloutOperations.audit(call, Map.of("reconciler", name, "action", "resume"));
             return call.tree().reconcilers().status(name);
         }
     }

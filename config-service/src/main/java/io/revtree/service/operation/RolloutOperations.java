@@ -1,6 +1,6 @@
 package io.revtree.service.operation;
 
-import static io.revtree.service.access.Identity.Ceiling.ADMIN;
+import static io.revtree.service.access.Identity.Ceiling.WRITE;
 import static io.revtree.service.bind.Adapter.REQUIRED;
 
 import io.revtree.service.bind.Bind;
@@ -9,16 +9,17 @@ import io.revtree.status.ReconcilerStatus;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The operations with which an admin steers the roll-outs of a reconciler. Each one is audited. */
+/** The operations that steer the roll-outs of a reconciler. Each one is audited. */
 public interface RolloutOperations {
 
     /**
-     * Passes the present wave of a roll-out, also a halted one. The answer is 409 if that is not the given wave.
+     * Passes the present wave of a roll-out, also a halted one. The answer is 409 if that is not the given wave. It is for
+     * admins and callers with the right steer.
      *
      * @param rollout the number of the roll-out, such as {@code 1}
      * @param wave the number of its present wave, such as {@code 1}
      */
-    @Served(rpc = "PassWave", method = "POST", path = "/v1/reconcilers/{name}/rollout/next", role = ADMIN)
+    @Served(rpc = "PassWave", method = "POST", path = "/v1/reconcilers/{name}/rollout/next", role = WRITE)
     record PassWave(
             @Bind(REQUIRED) String name,
             @Bind(REQUIRED) long rollout,
@@ -32,8 +33,8 @@ public interface RolloutOperations {
         }
     }
 
-    /** Halts all open roll-outs, and records the caller's name. */
-    @Served(rpc = "StopRollouts", method = "POST", path = "/v1/reconcilers/{name}/rollout/stop", role = ADMIN)
+    /** Halts all open roll-outs, and records the caller's name. It is for admins and callers with the right steer. */
+    @Served(rpc = "StopRollouts", method = "POST", path = "/v1/reconcilers/{name}/rollout/stop", role = WRITE)
     record StopRollouts(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
 
         @Override
@@ -45,11 +46,11 @@ public interface RolloutOperations {
     }
 
     /**
-     * Frees held targets from their waves and the window.
+     * Frees held targets from their waves and the window. It is for admins and callers with the right steer.
      *
      * @param path a target or a place above targets, such as {@code /devices/olt-01}; the root also ends all roll-outs
      */
-    @Served(rpc = "FreeTargets", method = "POST", path = "/v1/reconcilers/{name}/rollout/now", role = ADMIN)
+    @Served(rpc = "FreeTargets", method = "POST", path = "/v1/reconcilers/{name}/rollout/now", role = WRITE)
     record FreeTargets(
             @Bind(REQUIRED) String name, @Bind(REQUIRED) String path) implements Operation<FreedTargets> {
 
@@ -61,7 +62,8 @@ public interface RolloutOperations {
         }
     }
 
-    private static void audit(Operation.Context call, Map<String, Object> details) {
+    /** Records a use of the right to steer. */
+    static void audit(Operation.Context call, Map<String, Object> details) {
         call.permit().audit().record("rollout", new TreeMap<>(details));
     }
 }

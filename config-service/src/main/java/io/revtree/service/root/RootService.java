@@ -313,7 +313,7 @@ public final class RootService implements TreeService {
 
     @Override
     public Reconcilers reconcilers() {
-        return permit.isByRules() ? new PermittedReconcilers(root, filter) : permit.reconcilers();
+        return permit.isAdmin() ? permit.reconcilers() : new PermittedReconcilers(root, filter);
     }
 
     @Override

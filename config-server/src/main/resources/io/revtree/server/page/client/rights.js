@@ -130,3 +130,10 @@ export async function mayAdd(page, path, key) {
   // A rule for every child also holds for an arbitrary one. Zero is a text, a number and an enum's value.
   return covers((await rightsAt(page, places.child(path, key.map(() => '0').join(',')))).write);
 }
+
+/**
+ * Returns whether the user may pause a reconciler and steer its roll-outs.
+ * @param {Page} page
+ * @param {string} name
+ */
+export const maySteer = ({caller}, name) => caller.role === 'admin' || Boolean(caller.steers?.includes(name));

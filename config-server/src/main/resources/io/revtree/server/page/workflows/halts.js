@@ -130,7 +130,7 @@ function failure({causes, failed, error}, onBranch) {
   const more = failed - causes.length;
   return html`<p>
       ${listed(causes, (path) => html`<a href=${places.href(path, '', onBranch)}><bdi>${path}</bdi></a>`)}
-      ${more > 0 ? `and ${number(more)} more` : nothing}
+      ${more > 0 ? (causes.length ? `and ${number(more)} more` : some(more, 'hidden target')) : nothing}
     </p>
     ${error ? html`<div class="error"><samp dir="auto" tabindex="0">${withoutColours(error)}</samp></div>` : nothing}`;
 }
@@ -153,7 +153,7 @@ const waiting = ({held, held_places, held_commits}, onBranch) =>
  * @param {Set<string>} allowed
  */
 function explanation(page, reconciler, halt, allowed) {
-  const {title, causes, error, suspects, passed_before, held, held_places, held_commits, note, remedies} = halt;
+  const {title, failed, error, suspects, passed_before, held, held_places, held_commits, note, remedies} = halt;
   const onBranch = {branch: reconciler.branch === page.caller.branch ? '' : reconciler.branch};
   /** @type {(label: string, isShown: unknown, content: unknown) => unknown} */
   const row = (label, isShown, content) =>
@@ -171,7 +171,7 @@ function explanation(page, reconciler, halt, allowed) {
   return html`<div class="halt">
     <h3>Halted ${withoutColours(title)}</h3>
     <dl>
-      ${row('Failed', causes.length || error, failure(halt, onBranch))}
+      ${row('Failed', failed || error, failure(halt, onBranch))}
       ${row(suspects.length > 1 ? 'Suspects' : 'Suspect', suspects.length, commitList(suspects, onBranch))}
       ${row('Earlier suspects', passed_before.length, commitList(passed_before, onBranch))}
       ${row('Held', held || held_places.length || held_commits.length, waiting(halt, onBranch))}

@@ -3,7 +3,7 @@ import {html, nothing} from '../lit/lit-html.js';
 import {number, withoutColours} from '../data/texts.js';
 import {get, ifFound} from '../client/api.js';
 import * as places from '../client/places.js';
-import {covers, rightsAtEach} from '../client/rights.js';
+import {covers, maySteer, rightsAtEach} from '../client/rights.js';
 import '../widgets/keyed-list.js';
 import {absentLines, furtherAbsent, readAbsent} from './absent.js';
 import {allowedReverts, haltsOf, isRetryAdvised, remediesLink, resumeRevert} from './halts.js';
@@ -131,7 +131,7 @@ function targetList(page, {name, branch}, pending, after) {
     html`<p class="summary">
         ${mark(target.state)}
         <a class="item" href=${places.href(target.path, '', onBranch)}><bdi>${target.path}</bdi></a>
-        ${facts(name, target)} ${target.mayRetry ? retryButton(page, name, target) : nothing}
+        ${facts(name, target)} ${target.mayRetry || target.held ? retryButton(page, name, target) : nothing}
       </p>
       ${lastError(target)}`;
   const next = places.link('/reconcilers', {name, after: items.at(-1)?.path});
@@ -178,7 +178,7 @@ function card(page, reconciler, pending, after, reverts) {
             : nothing
         }
         ${
-          page.caller.role === 'admin'
+          maySteer(page, name)
             ? html`<button class=${paused ? 'main' : ''} @click=${operate(page, name, paused ? 'resume' : 'pause')}>
                 ${paused ? 'Resume' : 'Pause'}
               </button>`

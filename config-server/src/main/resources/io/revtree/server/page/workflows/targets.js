@@ -161,7 +161,7 @@ function panel(page, place) {
             >`
       }
       ${isApplied ? html`<span class="facts">${lastSuccess(details)}${presence(details)}</span>` : facts(reconciler, details)}
-      ${place.mayRetry ? retryButton(page, reconciler, details) : nothing}
+      ${place.mayRetry || details.held ? retryButton(page, reconciler, details) : nothing}
     </p>
     ${lastError(details)} ${isApplied ? nothing : unsent(details)}
   </section>`;

@@ -1,9 +1,10 @@
-// The roll-outs of a reconciler: a picture of their waves, what each waits for, and the buttons with which an admin steers them.
+// The roll-outs of a reconciler: a picture of their waves, what each waits for, and the buttons that steer them.
 // People see the positions of waves in the policy's sizes, which are the `steps` of a roll-out.
 import {html, nothing} from '../lit/lit-html.js';
 import {number, some} from '../data/texts.js';
 import {send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
+import {maySteer} from '../client/rights.js';
 import {ask} from '../widgets/question.js';
 import {toast} from '../widgets/toast.js';
 import {mark, secondsUntil, span} from './marks.js';
@@ -30,20 +31,20 @@ const commitLink = (id) => html`<a href=${places.link(`/commit/${id}`)}><code>${
 const names = (all) => all.map((name, i) => html`${i ? ', ' : nothing}<code><bdi>${name}</bdi></code>`);
 
 /**
- * Shows an admin the button that frees the held targets at or below a path.
+ * Shows those who may steer the button that frees the held targets at or below a path.
  * @param {Page} page
  * @param {string} name
  * @param {string} path
  */
 export function freeButton(page, name, path) {
-  if (page.caller.role !== 'admin') return nothing;
+  if (!maySteer(page, name)) return nothing;
   const [text, targets] = path === '/' ? ['Send all now', 'all held targets'] : ['Send now', path];
   const submit = async () => {
     const {freed, commits, complete} = /** @type {FreedTargets} */ (await steer(name, 'now', {path}));
     const links = commits.map((id) => html` ${commitLink(id)}`);
     toast(
       html`Freed
-      ${some(freed, 'target')}${links.length ? html`, with${links}` : nothing}${complete ? '' : ', and perhaps older commits'}`,
+      ${some(freed, 'target')}${links.length ? html`, with${links}` : nothing}${complete ? '' : ', and perhaps other commits'}`,
     );
   };
   const content = () =>
@@ -158,7 +159,7 @@ function picture(page, reconciler, rollout) {
         <a href=${places.link(`/commit/${rollout.commit}`)}>${span(rollout.began)} ago</a
         >${last ? ` · ${some(last, 'target')} unreachable or failed, which no wave waits for` : nothing}</span
       >
-      ${page.caller.role === 'admin' ? passButton(reconciler.name, rollout) : nothing}
+      ${maySteer(page, reconciler.name) ? passButton(reconciler.name, rollout) : nothing}
     </p>
     <ol class="waves">
       ${ranges.map((range) => waveCard(reconciler, rollout, range))}
@@ -197,7 +198,7 @@ export function rolloutsOf(page, reconciler) {
   const {name, rollouts} = reconciler;
   if (!rollouts) return nothing;
   const {policy, held, window_opens, open} = rollouts;
-  const canStop = page.caller.role === 'admin' && open.some(({phase}) => phase !== 'HALTED');
+  const canStop = maySteer(page, name) && open.some(({phase}) => phase !== 'HALTED');
   return html`${open.map((rollout) => picture(page, reconciler, rollout))}
     <p class="rollout summary">
       ${held ? heldTargets(rollouts) : nothing}

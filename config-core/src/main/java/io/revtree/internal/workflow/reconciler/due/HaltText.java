@@ -28,22 +28,28 @@ public final class HaltText {
 
     /** Returns the first part of the title. */
     public static String rollouts(Halt halt) {
-        List<Long> numbers = halt.rollouts();
         Stream<String> subjects =
                 halt.changes().values().stream().collect(Collectors.groupingBy(Change::rollout)).values().stream()
                         .flatMap(own -> Change.primary(own).stream())
                         .map(Change::subject);
+        return rollouts(halt.rollouts(), abbreviated(subjects));
+    }
+
+    /** Returns the words for some roll-outs, with the names of their changes if there are any. */
+    public static String rollouts(List<Long> numbers, List<String> subjects) {
         return (numbers.size() == 1 ? "roll-out " : "roll-outs ")
                 + numbers.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                + " of " + String.join(", ", abbreviated(subjects));
+                + (subjects.isEmpty() ? "" : " of " + String.join(", ", subjects));
+    }
+
+    /** Returns the stored name of a change as people read it. */
+    public static String word(String name) {
+        return WORDS.getOrDefault(name, name);
     }
 
     /** Returns the first few of some names in their order, and the number of the others. */
     public static List<String> abbreviated(Stream<String> names) {
-        List<String> all = names.distinct()
-                .sorted()
-                .map(name -> WORDS.getOrDefault(name, name))
-                .toList();
+        List<String> all = names.distinct().sorted().map(HaltText::word).toList();
         return all.size() <= NAMED_MAX
                 ? all
                 : Stream.concat(all.stream().limit(NAMED_MAX - 1), Stream.of((all.size() - NAMED_MAX + 1) + " more"))

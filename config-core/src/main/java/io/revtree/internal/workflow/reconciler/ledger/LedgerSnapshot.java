@@ -149,7 +149,7 @@ public final class LedgerSnapshot {
 
     /** Returns why the reconciler is paused; null if it is not. */
     public @Nullable String whyPaused(String name) {
-        return PauseText.forAdmin(name, records);
+        return PauseText.forOperator(name, records);
     }
 
     /**

@@ -64,7 +64,7 @@ public final class Ledgers {
 
     /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
     public VisibleReconcilers within(NodeSet nodes) {
-        return new VisibleReconcilers(repository, branches, this, nodes, (branch, commit) -> false);
+        return new VisibleReconcilers(repository, branches, this, nodes, (branch, commit) -> false, Set.of());
     }
 
     /** Sets the source of {@link MoveHistory.Merges}. The deadlines supply it, and are created after this registry, since they need it too. */

@@ -22,6 +22,7 @@ import io.revtree.internal.workflow.reconciler.remedy.HaltReport;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.ReachedTargets;
 import io.revtree.internal.workflow.reconciler.report.RolloutReport;
+import io.revtree.internal.workflow.reconciler.report.SteeringReport;
 import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
@@ -34,8 +35,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,13 +48,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param visible the nodes that exist as targets for the caller
  * @param isProtected whether a commit has changed nodes that only a proposal may change on a branch
+ * @param steered the names of the reconcilers whose waves and halts the caller sees even if targets are hidden
  */
 public record VisibleReconcilers(
         Repository repository,
         Branches branches,
         Ledgers ledgers,
         NodeSet visible,
-        BiPredicate<String, CommitId> isProtected)
+        BiPredicate<String, CommitId> isProtected,
+        Set<String> steered)
         implements Reconcilers {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
@@ -90,16 +95,30 @@ public record VisibleReconcilers(
         LedgerReader reader = ledgers.reader(name);
         return reader.ask((report, holder) -> {
             String branch = report.records().settings().branch();
-            List<RolloutHalt> halts = reader.explain(shown(report)).stream()
-                    .map(halt -> HaltReport.proposed(halt, commit -> isProtected.test(branch, commit)))
-                    .toList();
-            return shown(report).status().of(holder.instance(), holder.lastSeen(), repository.writeProblem(), halts);
+            LedgerReport shown = shown(report);
+            SteeringReport steering = shown != report && steered.contains(name) ? shown.steering() : null;
+            List<RolloutHalt> halts = (steering == null ? reader.explain(shown) : halts(reader, report, steering))
+                    .stream()
+                            .map(halt -> HaltReport.proposed(halt, commit -> isProtected.test(branch, commit)))
+                            .toList();
+            return shown.status().of(holder.instance(), holder.lastSeen(), repository.writeProblem(), halts, steering);
         });
     }
 
-    /** Returns these reconcilers for a server, whose remedies are proposals where it protects nodes. */
-    public VisibleReconcilers protecting(BiPredicate<String, CommitId> test) {
-        return new VisibleReconcilers(repository, branches, ledgers, visible, test);
+    private List<RolloutHalt> halts(LedgerReader reader, LedgerReport whole, SteeringReport steering) {
+        VisibleCommits commits = new VisibleCommits(visible);
+        List<RolloutHalt> explained = reader.explain(whole);
+        return IntStream.range(0, explained.size())
+                .mapToObj(i -> steering.shown(
+                        whole.halts().get(i).halt(),
+                        explained.get(i),
+                        id -> commits.of(repository, repository.find(id.toString()))))
+                .toList();
+    }
+
+    /** Returns these reconcilers for the caller of a server, whose remedies are proposals where that protects nodes. */
+    public VisibleReconcilers served(BiPredicate<String, CommitId> test, Set<String> names) {
+        return new VisibleReconcilers(repository, branches, ledgers, visible, test, names);
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class LedgerReport {
     private final Map<SetState, LedgerReport> parts = new ConcurrentHashMap<>();
     private volatile @Nullable List<FailureGroup> failures;
     private volatile @Nullable List<HaltedTargets> halts;
+    private volatile @Nullable SteeringReport steering;
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. The caller may read everything. */
     public LedgerReport(
@@ -76,6 +77,16 @@ public final class LedgerReport {
 
     public StatusReport status() {
         return status;
+    }
+
+    /** Returns the waves and halts for a caller who sees a part of the tree, and may steer the reconciler. */
+    public SteeringReport steering() {
+        SteeringReport known = steering;
+        if (known == null) {
+            known = new SteeringReport(view);
+            steering = known;
+        }
+        return known;
     }
 
     public TargetReport targets() {

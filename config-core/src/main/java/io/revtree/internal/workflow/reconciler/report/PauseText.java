@@ -10,7 +10,7 @@ public final class PauseText {
 
     private PauseText() {}
 
-    public static @Nullable String forAdmin(String name, LedgerRecords records) {
+    public static @Nullable String forOperator(String name, LedgerRecords records) {
         PauseState pause = records.pause();
         TargetTable.Counts counts = records.targets().counts();
         String resume = "revtree resume " + name;
@@ -37,8 +37,8 @@ public final class PauseText {
     static @Nullable String withoutCounts(PauseState pause) {
         return switch (pause.reason()) {
             case NONE -> null;
-            case OPERATOR -> "paused by " + pause.operator() + "; an admin can resume it";
-            default -> "paused by a brake; an admin can resume it";
+            case OPERATOR -> "paused by " + pause.operator() + "; resuming needs the right steer";
+            default -> "paused by a brake; resuming needs the right steer";
         };
     }
 }

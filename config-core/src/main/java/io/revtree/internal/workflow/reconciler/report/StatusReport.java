@@ -38,12 +38,14 @@ public final class StatusReport {
      * @param instance the living holder of the lease; null for none
      * @param writeProblem why this process cannot write to the store, which may also be why there is no instance; null if it can
      * @param halts the explanations of the halts
+     * @param steering null unless the caller steers the reconciler and sees only a part of the tree
      */
     public ReconcilerStatus of(
             @Nullable String instance,
             @Nullable Instant lastSeen,
             @Nullable String writeProblem,
-            List<RolloutHalt> halts) {
+            List<RolloutHalt> halts,
+            @Nullable SteeringReport steering) {
         LedgerView.Totals totals = view.totals();
         Details more = details();
         String options =
@@ -66,27 +68,31 @@ public final class StatusReport {
                         .min(Long::compare)
                         .map(CommitObject::instant)
                         .orElse(null),
-                visible.isAll() ? PauseText.forAdmin(view.name(), records) : PauseText.withoutCounts(records.pause()),
+                visible.isAll() || steering != null
+                        ? PauseText.forOperator(view.name(), records)
+                        : PauseText.withoutCounts(records.pause()),
                 instance,
                 lastSeen,
                 problem(instance == null && !totals.due().isEmpty() ? writeProblem : null),
-                more.rollouts == null ? null : with(halts, more.rollouts),
+                more.rollouts == null ? null : with(halts, steering, more.rollouts),
                 records.hasAgents() ? more.awaitingAgent : null,
                 more.absent,
                 visible.isAll() && !options.isEmpty() ? options : null);
     }
 
-    private static Rollouts with(List<RolloutHalt> halts, Rollouts rest) {
+    private static Rollouts with(List<RolloutHalt> halts, @Nullable SteeringReport steering, Rollouts rest) {
+        String unexplained =
+                steering == null || rest.halted() == null ? rest.halted() : "no wave opens; an admin can see why";
         return new Rollouts(
                 rest.policy(),
                 rest.held(),
                 rest.queued(),
                 rest.oldestHeld(),
                 halts.isEmpty()
-                        ? rest.halted()
+                        ? unexplained
                         : halts.stream().map(StatusReport::sentence).collect(Collectors.joining("; ")),
                 rest.windowOpens(),
-                rest.open(),
+                steering == null ? rest.open() : steering.open(),
                 rest.unproved(),
                 rest.soakSeconds(),
                 halts,
