@@ -206,7 +206,7 @@ export function rolloutsOf(page, reconciler) {
       <code class="facts">${policy}</code>
       <span class="actions">
         ${canStop ? html`<button class="small" @click=${page.action(() => steer(name, 'stop'))}>Stop</button>` : nothing}
-        ${held ? freeButton(page, name, '/') : nothing}
+        ${held || open.some((rollout) => rollout.held) ? freeButton(page, name, '/') : nothing}
       </span>
       ${queue(rollouts)}
     </p>`;
