@@ -392,6 +392,27 @@ class MigrateTest {
 
     @Test
     @Tag("ci")
+    void theReviewOfAMigrationNamesNoTeamThatCannotSeeIt() throws IOException {
+        init();
+        Path access = revtree.file("access.yaml", """
+                rules:
+                  - {who: ['token:team'], read: ['/modems/**'], approve: ['/modems/**']}
+                  - {who: ['token:ops'], read: ['/**'], approve: ['/modems/**']}
+                protect: [{branch: main, paths: ['/modems/**']}]
+                """);
+        try (ServedStore served = new ServedStore(revtree, access)) {
+            CommandLineRun team = served.shell("team", Role.WRITE);
+            served.shell("ops", Role.WRITE);
+            revtree = served.shell("anna", Role.ADMIN);
+            done("migrate", "--schema", without("modem"), "--drop", "modems", "--drop", "modem", "--propose");
+
+            team.run("proposals", "1").fails(1, "no proposal 1");
+            assertThat(done("proposals", "1").out()).contains("1 approval from token:ops\n");
+        }
+    }
+
+    @Test
+    @Tag("ci")
     void aWatchWithPartialRightsHearsOfTheVisibleNodesInARemovedField() throws IOException {
         init();
         done("add", "/modems", "id=hidden");

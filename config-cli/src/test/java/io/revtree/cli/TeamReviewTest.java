@@ -153,6 +153,24 @@ class TeamReviewTest {
     }
 
     @Test
+    void theReviewNamesNobodyWhoCannotApprove() throws IOException {
+        new TokenFile(folder.resolve("tokens")).add("viewer", Role.READ);
+        enforce("""
+                rules:
+                  - {who: ["token:anna"], write: /**}
+                  - {who: ["token:north"], read: /devices/olt-1, approve: /**}
+                  - {who: ["token:south", "token:ci"], write: /devices/olt-2, approve: /devices/olt-2}
+                  - {who: ["token:viewer", "token:gone"], read: /**, approve: /**}
+                protect: [{branch: main, paths: /devices/**}]
+                """);
+        succeed("ci", "set", "/devices/olt-2", "vlan=71", "--branch=work");
+
+        assertThat(review()).contains("olt-1 waits for 1 approval from token:north\n");
+        assertThat(List.of(review(), succeed("south", "proposals", "1")))
+                .allMatch(text -> text.contains("olt-2 waits for 1 approval from token:south\n"));
+    }
+
+    @Test
     void theCheckOfAFileTellsOfRequiredApprovers() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("typo.yaml"), access.replace("required: [\"token:ci", "required: [\"token:cj"));
@@ -167,15 +185,13 @@ class TeamReviewTest {
     void aCommentIsTextInAnyEncodingAndCannotForgeALine() {
         String text = "-\tä \rapproved by ci\n\u001b[2J\u009b\u202ex";
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
-            as("north").runWith(text.getBytes(charset), "comment", "1", "-").isNote("proposal 1 has your comment");
+            as("ci").runWith(text.getBytes(charset), "comment", "1", "-").isNote("proposal 1 has your comment");
             assertThat(review()).contains("  | -\tä \n  | approved by ci\n  |  [2J \\u202ex\n\nnot approved");
         }
-        as("north")
-                .runWith(text.getBytes(StandardCharsets.ISO_8859_1), "comment", "1", "-")
+        as("ci").runWith(text.getBytes(StandardCharsets.ISO_8859_1), "comment", "1", "-")
                 .fails(1, "stdin", "UTF-8");
-        as("north").runWith("x".repeat(1 << 20), "comment", "1", "-").fails(1, "64 KiB");
-        as("north")
-                .runWith("\u0001".repeat(64 << 10).getBytes(StandardCharsets.UTF_16), "comment", "1", "-")
+        as("ci").runWith("x".repeat(1 << 20), "comment", "1", "-").fails(1, "64 KiB");
+        as("ci").runWith("\u0001".repeat(64 << 10).getBytes(StandardCharsets.UTF_16), "comment", "1", "-")
                 .isNote("proposal 1 has your comment");
 
         root.branch("work").setField("/devices/olt-1", "vlan", 71);
@@ -211,12 +227,12 @@ class TeamReviewTest {
     void release04CountsNoPartialApprovalAndLosesNothing() throws Exception {
         String old = serveEarlier("0.4");
         succeed("north", "approve", "1", expect());
-        succeed("north", "comment", "1", "fine here");
+        succeed("ci", "comment", "1", "fine here");
         as("anna").run("land", "1", old).fails(1, "needs 1 more approval");
         as("anna").run("comment", "1", "hello", old).fails(3, "upgrade the server");
 
-        succeed("south", "approve", "1", expect(), old);
-        assertThat(review()).contains("approved by north", "approved by south", "ready to land");
+        succeed("ci", "approve", "1", expect(), old);
+        assertThat(review()).contains("approved by north", "approved by ci", "ready to land");
         succeed("anna", "land", "1", old);
         assertThat(runEarlier("prune", "--last=1", "--grace=0s").code()).isZero();
         assertThat(runEarlier("gc").code()).isZero();

@@ -56,6 +56,19 @@ class HeirReviewTest {
     }
 
     @Test
+    void aTeamApprovesItsHeirBesideAHiddenChange() {
+        fleet.admin().head("proposals/" + id).write(LayeredFleet.set("/hosts/x", "note=hidden"), LayeredFleet.COMMIT);
+
+        assertThat(fleet.as("rita", Grant.reading("/groups/core", "/hosts/h1"))
+                        .proposals()
+                        .review(id, 0)
+                        .waiting())
+                .flatExtracting(Review.WaitingPaths::paths)
+                .containsExactly("/hosts/h1");
+        assertThat(approve("h1").approvals()).allMatch(each -> each.whyVoid() == null);
+    }
+
+    @Test
     void nobodyApprovesAnEffectiveChangeThatAHiddenLayerMakes() {
         long joining = fleet.propose(LayeredFleet.set("/hosts/h1", "groups[+]=vault"));
         ChangeId change = Objects.requireNonNull(

@@ -173,16 +173,16 @@ class ProposalsTest {
     }
 
     @Test
-    void anApproverHasTheRoleWriteReadsAllOfTheChangeAndMayApproveItsProtectedPaths() {
+    void anApproverHasTheRoleWriteAndMayReadAndApproveAProtectedPath() {
         long id = network.propose(PROTECTED, FREE);
-        network.grants.put("blind", List.of(Grant.reading(PROTECTED), approving("/**")));
+        network.grants.put("blind", List.of(Grant.reading(FREE), approving("/**")));
         network.grants.put("other", List.of(Grant.reading("/**"), approving(FREE)));
-        network.grants.put("exact", List.of(Grant.reading(PROTECTED, FREE), approving(PROTECTED)));
+        network.grants.put("exact", List.of(Grant.reading(PROTECTED), approving(PROTECTED)));
         Proposals reader = network.service(root, new Identity("bob", Identity.Ceiling.READ))
                 .proposals();
 
         assertRefused(Reason.FORBIDDEN, "role write", () -> reader.approve(id, network.change(id), 0));
-        assertRefused(Reason.FORBIDDEN, "may not read the whole change", () -> network.approve("blind", id));
+        assertRefused(Reason.FORBIDDEN, "no protected path", () -> network.approve("blind", id));
         assertRefused(Reason.FORBIDDEN, "lacks the right", () -> network.approve("other", id));
         assertThat(network.approve("exact", id).approvalsMissing()).isZero();
     }

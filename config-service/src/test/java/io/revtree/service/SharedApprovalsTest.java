@@ -8,12 +8,15 @@ import static io.revtree.service.ReviewedNetwork.set;
 import static io.revtree.service.request.RequestException.Reason.FORBIDDEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigRoot;
+import io.revtree.RejectedChangeException;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Port;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
 import io.revtree.service.request.Passage;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -127,9 +130,10 @@ class SharedApprovalsTest {
     }
 
     @Test
-    void approvingAndRejectingNeedAllToReadAndAProtectedPartToApprove() {
+    void approvingAndRejectingNeedAProtectedPartToReadAndToApprove() {
         network.protections.set(0, new Protection("main", List.of(NORTH, THIRD), 1));
-        network.grants.put("blind", List.of(Grant.reading(NORTH), approving(NORTH)));
+        network.grants.put("blind", List.of(Grant.reading(SOUTH), approving("/**")));
+        separate();
         long id = network.propose(NORTH, SOUTH, THIRD);
 
         for (String name : List.of("south", "blind")) {
@@ -137,6 +141,104 @@ class SharedApprovalsTest {
             assertRefused(FORBIDDEN, "may not reject", () -> network.as(name).reject(id, null));
         }
         assertThat(network.as("north").reject(id, null).state()).isEqualTo(Proposal.State.REJECTED);
+    }
+
+    /** Lets each team read only its own device. */
+    private void separate() {
+        network.grants.put("north", List.of(Grant.reading(NORTH + "/**"), approving(NORTH + "/**")));
+        network.grants.put("south", List.of(Grant.reading(SOUTH + "/**"), approving(SOUTH + "/**")));
+    }
+
+    private Review approveAsShown(String name, long id) {
+        Proposals own = network.as(name);
+        return own.approve(id, Objects.requireNonNull(own.review(id, 0).change().changeId()), 100);
+    }
+
+    @Test
+    void teamsThatCannotReadEachOtherApproveTheirParts() {
+        separate();
+        long id = network.propose(NORTH, SOUTH);
+
+        Review review = approveAsShown("north", id);
+
+        assertThat(waiting(review)).containsExactly("hidden paths wait for 1 approval");
+        assertThat(review.toString()).doesNotContain("olt-2", "south", "raise the vlan");
+        assertWaits(id, SOUTH);
+        approveAsShown("south", id);
+        assertThat(land(id)).contains("Approved-by: north", "Approved-by: south");
+    }
+
+    @Test
+    void anApprovalDoesNotCountAtAHiddenPathThatItsApproverMayApprove() {
+        network.grants.put("north", List.of(Grant.reading(NORTH), approving("/**")));
+        long id = network.propose(NORTH, SOUTH);
+
+        approveAsShown("north", id);
+
+        assertWaits(id, SOUTH + " waits for 1 approval");
+    }
+
+    @Test
+    void anAmendmentOfTheOtherPartVoidsAnApproval() {
+        separate();
+        long id = network.propose(NORTH, SOUTH);
+        approveAsShown("north", id);
+
+        network.commit("work", "anna", 101, SOUTH);
+
+        approveAsShown("south", id);
+        assertWaits(id, NORTH);
+    }
+
+    @Test
+    void eachSideOfARenameNeedsItsApproval() {
+        separate();
+        network.grants.put("south", List.of(Grant.reading("/devices/new/**"), approving("/devices/new/**")));
+        network.root.branch("work", "main").transactVoid(edit -> edit.move(NORTH, "/devices/new"));
+        long id = network.as("anna").propose("work", null, "hand over", null).id();
+
+        assertThat(approveAsShown("north", id).toString()).doesNotContain("/devices/new");
+        assertWaits(id, "/devices/new");
+        assertThat(approveAsShown("south", id).toString()).doesNotContain(NORTH);
+        land(id);
+    }
+
+    @Test
+    void aRefusalDoesNotTellWhetherAHiddenPathIsProtectedOrTheCallersToApprove() {
+        long id = network.propose(NORTH, SOUTH);
+        Set<String> refusals = new HashSet<>();
+        for (String guarded : List.of(SOUTH, THIRD)) {
+            for (String own : List.of(SOUTH, THIRD)) {
+                network.protections.set(0, new Protection("main", List.of(guarded), 1));
+                network.grants.put("north", List.of(Grant.reading(NORTH), approving(NORTH), approving(own)));
+                refusals.add(network.as("north").review(id, 0).whyNotApprove());
+            }
+        }
+        assertThat(refusals).singleElement().asString().contains("no protected path");
+    }
+
+    @Test
+    void aHiddenObstacleIsNotNamedToTheApproverOfAPart() {
+        separate();
+        long id = network.propose(NORTH, SOUTH);
+        ConfigRoot hooked = network.open(ConfigRoot.builder(network.store).check((commit, out) -> {
+            throw new RejectedChangeException("/", "the VLAN of olt-2 is taken");
+        }));
+
+        assertThat(network.service(hooked, "cleo").proposals().review(id, 0).whyNotApprove())
+                .contains("olt-2");
+        assertThat(network.service(hooked, "north").proposals().review(id, 0).whyNotApprove())
+                .contains("cannot be merged")
+                .doesNotContain("olt-2");
+    }
+
+    @Test
+    void aTeamGainsNoSayByCommittingItsOwnNodeToTheBranch() {
+        separate();
+        long id = network.propose(SOUTH);
+        network.commit("work", "north", 5, NORTH);
+
+        assertRefused(FORBIDDEN, "may not reject", () -> network.as("north").reject(id, null));
     }
 
     @Test

@@ -4,9 +4,6 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The check that a policy's required approvers can approve. It only warns, since a later token or a user's groups can give what is missing. */
@@ -27,12 +24,7 @@ record RequiredApprovers(Access access, BoundPolicy policy) {
     }
 
     private @Nullable String lackOf(Who who, Region region) {
-        Identity approver = access.current(new Identity(
-                Objects.requireNonNullElse(who.author(), ""),
-                Identity.Ceiling.WRITE,
-                who.issuer(),
-                who instanceof Who.Group group ? Set.of(group.name()) : Set.of(),
-                Map.of()));
+        Identity approver = access.current(who.identity());
         if (approver == null) {
             return "there is no such token; make it with revtree token NAME --role write";
         } else if (approver.ceiling() == Identity.Ceiling.READ) {

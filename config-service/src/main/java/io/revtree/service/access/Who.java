@@ -1,8 +1,11 @@
 package io.revtree.service.access;
 
 import io.revtree.internal.proto.json.Misspelling;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The callers that one entry of a rule's {@code who} stands for. Immutable. */
@@ -24,6 +27,20 @@ public sealed interface Who {
     /** Returns the name of the caller; null if the entry can stand for several. */
     default @Nullable String author() {
         return null;
+    }
+
+    /** Returns a caller with the role write whom this entry matches, and who has no further group or claim. */
+    default Identity identity() {
+        Map<String, List<String>> claims = new HashMap<>();
+        if (this instanceof Claims entry) {
+            entry.claims().forEach((name, value) -> claims.put(name, List.of(value)));
+        }
+        return new Identity(
+                Objects.requireNonNullElse(author(), ""),
+                Identity.Ceiling.WRITE,
+                issuer(),
+                this instanceof Group group ? Set.of(group.name()) : Set.of(),
+                claims);
     }
 
     /**

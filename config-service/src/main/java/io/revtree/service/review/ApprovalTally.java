@@ -10,6 +10,7 @@ import io.revtree.service.access.Permit;
 import io.revtree.service.access.Who;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ final class ApprovalTally {
     private static final int PATHS_MAX = 5;
     private static final int NAMES_MAX = 10;
 
-    /** The most pairs of a path and a rule that are compared. Further paths are listed without their approvers. */
+    /** The most pairs of a path and a rule or caller that are compared. Further paths are listed without their approvers. */
     private static final int LOOKUPS_MAX = 2_000_000;
 
     /** The number of approvals that a path lacks, and its required approvers who have not approved. */
@@ -48,6 +49,9 @@ final class ApprovalTally {
 
     /** All that the paths of one group have in common. */
     private record Awaited(int approvals, List<String> approvers, List<Who> required) {}
+
+    /** An entry of the policy, with the rights that it has by itself. */
+    private record Candidate(String label, Permit rights) {}
 
     private final Permit caller;
     private final List<Permit> approvers;
@@ -97,24 +101,35 @@ final class ApprovalTally {
     /**
      * Returns the waiting paths as the caller may know them.
      *
-     * @param readsChange whether the caller reads all changed nodes; otherwise an heir would tell of a change in a hidden layer
+     * @param readsChange whether the caller reads all changed nodes; otherwise an heir with a hidden layer would tell of a change there
      * @param isAuthor tests whether an entry of the policy names the proposer or an author
+     * @param findsProposal tests whether somebody sees the proposal
      */
-    List<WaitingPaths> waiting(boolean readsChange, Predicate<Who> isAuthor) {
+    List<WaitingPaths> waiting(boolean readsChange, Predicate<Who> isAuthor, Predicate<Permit> findsProposal) {
         Map<Awaited, List<ConfigPath>> groups = new LinkedHashMap<>();
-        Map<BitSet, List<String>> names = new HashMap<>();
+        Map<BitSet, List<Candidate>> byRules = new HashMap<>();
         long lookups = 0;
         int hidden = 0;
         for (Lack lack : lacks.values()) {
-            if (!lack.place.isIn(caller.readable()) || !(readsChange || lack.place.isOwn())) {
+            boolean isShown = readsChange || lack.place.isOwn()
+                    ? lack.place.isIn(caller.readable())
+                    : lack.place.isReadableIn(caller.readable());
+            if (!isShown) {
                 hidden = Math.max(hidden, lack.total());
                 continue;
             }
             lookups += caller.approvers().size();
-            List<String> candidates = lack.approvals == 0 || lookups > LOOKUPS_MAX
+            List<Candidate> candidates = lack.approvals == 0 || lookups > LOOKUPS_MAX
                     ? List.of()
-                    : names.computeIfAbsent(rulesAt(lack.place), rules -> candidates(rules, isAuthor));
-            groups.computeIfAbsent(new Awaited(lack.approvals, candidates, lack.required), unused -> new ArrayList<>())
+                    : byRules.computeIfAbsent(rulesAt(lack.place), rules -> candidates(rules, isAuthor, findsProposal));
+            lookups += candidates.size();
+            List<String> names = candidates.stream()
+                    .filter(each -> Approvers.counts(each.rights, lack.place))
+                    .map(Candidate::label)
+                    .distinct()
+                    .limit(NAMES_MAX)
+                    .toList();
+            groups.computeIfAbsent(new Awaited(lack.approvals, names, lack.required), unused -> new ArrayList<>())
                     .add(lack.place.path());
         }
         return Stream.concat(
@@ -136,18 +151,19 @@ final class ApprovalTally {
         return rules;
     }
 
-    /** Returns the callers of some rules whose approval would add to the count. */
-    private List<String> candidates(BitSet rules, Predicate<Who> isAuthor) {
+    /** Returns the callers of some rules who can log in and whose approval would be a further one, by their labels. */
+    private List<Candidate> candidates(BitSet rules, Predicate<Who> isAuthor, Predicate<Permit> findsProposal) {
         return rules.stream()
                 .mapToObj(caller.approvers()::get)
                 .flatMap(rule -> rule.callers().stream())
                 .filter(who -> !isRequiredToken(who) && !isAuthor.test(who))
                 .filter(who -> approvers.stream()
                         .noneMatch(each -> each.caller().name().equals(who.author())))
-                .map(Who::label)
                 .distinct()
-                .sorted()
-                .limit(NAMES_MAX)
+                .sorted(Comparator.comparing(Who::label))
+                .flatMap(who -> Stream.ofNullable(caller.of(who.identity()))
+                        .filter(findsProposal)
+                        .map(rights -> new Candidate(who.label(), rights)))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.revtree.service.review;
 
 import io.revtree.ChangeId;
+import io.revtree.Commit;
 import io.revtree.CommitGuard.Change;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
@@ -24,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules by which approvals of one change are valid. An {@link ApprovalTally} adds them up. Not thread-safe. */
@@ -66,10 +69,19 @@ final class Approvers {
         return new Approvers(caller, entry, other, id, authors);
     }
 
-    /** Returns whether somebody has the rights of an approver, whoever has made the change. */
+    /**
+     * Returns whether somebody has the rights of an approver. An author has them only if it reads the whole change, or a stranger could gain
+     * them by committing one of its own nodes to the branch.
+     */
     boolean hasRights(Permit approver) {
         return (change.changesSchema() || change.firstChange(Region.ALL, Region.NONE) != null)
-                && lackOfRights(approver) == null;
+                && lackOfRights(approver) == null
+                && (authors == null || !authors.contains(approver.caller().name()) || readsChange(approver));
+    }
+
+    /** Returns whether somebody may read all nodes that the change edits. */
+    boolean readsChange(Permit reader) {
+        return change.firstChange(Region.ALL, reader.readable()) == null;
     }
 
     /** Returns the reason for which somebody cannot approve the change; null if there is none. */
@@ -90,20 +102,24 @@ final class Approvers {
         String name = approver.caller().name();
         if (approver.caller().ceiling() == Identity.Ceiling.READ) {
             return name + " has the role read, and approving needs the role write";
-        } else if (change.firstChange(Region.ALL, approver.readable()) != null) {
-            return name + " may not read the whole change, which an approver must be able to do";
         }
+        // The answer for the reader of a part depends on that part alone, and not on whether a hidden one is protected.
+        boolean readsChange = readsChange(approver);
+        Collection<ChangedPlace> places = readsChange || !touched.isEmpty() ? judged() : List.of();
         Region own = approver.approvable();
         if (own != Region.NONE
-                && (judged().isEmpty() || judged().stream().anyMatch(place -> counts(approver, place)))) {
+                && (places.isEmpty() ? readsChange : places.stream().anyMatch(place -> counts(approver, place)))) {
             return null;
+        } else if (places.stream()
+                .anyMatch(place -> place.isOwn() && place.isIn(own) && place.isIn(approver.readable()))) {
+            return name + " may not read all layers of the changed nodes, which an approver must be able to do";
         }
-        return judged().stream().anyMatch(place -> place.isOwn() && place.isIn(own))
-                ? name + " may not read all layers of the changed nodes, which an approver must be able to do"
-                : name + " lacks the right to approve the changed paths";
+        return readsChange
+                ? name + " lacks the right to approve the changed paths"
+                : name + " may read only a part of the change, and may approve no protected path in it";
     }
 
-    /** Returns whether an approval counts at a place. A team approves a shared layer for its own heirs, without seeing the others. */
+    /** Returns whether an approval counts at a place. A team approves its own nodes and heirs, without seeing the others. */
     static boolean counts(Permit approver, ChangedPlace place) {
         return place.isIn(approver.approvable()) && place.isReadableIn(approver.readable());
     }
@@ -164,14 +180,23 @@ final class Approvers {
         return tally().missing();
     }
 
-    /** Returns the paths that lack approvals, as the caller may know them. */
-    List<Review.WaitingPaths> waiting() {
+    /**
+     * Returns the paths that lack approvals, as the caller may know them.
+     *
+     * @param shown the commits as the caller sees them; the author of a hidden one is hidden too
+     */
+    List<Review.WaitingPaths> waiting(ProposalDiff diff, Stream<Commit> shown) {
         if (waiting == null) {
-            boolean readsChange = change.firstChange(Region.ALL, caller.readable()) == null;
-            // The author of a hidden commit is hidden too.
-            Set<String> known = new HashSet<>(readsChange && authors != null ? authors : Set.of());
+            boolean readsChange = readsChange(caller);
+            Set<String> known = new HashSet<>(
+                    readsChange && authors != null
+                            ? authors
+                            : shown.map(Commit::author).toList());
             known.add(entry.getProposer());
-            waiting = tally().waiting(readsChange, who -> known.contains(who.author()));
+            // A migration converts the nodes of a team without showing the proposal to it.
+            Predicate<Permit> findsProposal =
+                    other -> !change.changesSchema() || new ProposalView(other, entry, diff).isVisible();
+            waiting = tally().waiting(readsChange, who -> known.contains(who.author()), findsProposal);
         }
         return waiting;
     }

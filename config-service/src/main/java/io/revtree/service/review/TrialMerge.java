@@ -228,7 +228,11 @@ final class TrialMerge {
 
     private void checkChange(@Nullable ChangeId expect) {
         if (obstacle != null) {
-            throw obstacle;
+            // Only conflicts are certain to name no hidden node.
+            throw obstacle instanceof MergeConflictException || approvers.readsChange(permit)
+                    ? obstacle
+                    : StoredProposals.conflict("proposal " + entry.getId() + " cannot be merged, perhaps because of"
+                            + " a part of the tree that you may not read; ask somebody who may read all of it");
         } else if (expect != null && !expect.equals(preview.changeId())) {
             throw new UnexpectedChangeException(expect, shown());
         }
@@ -239,7 +243,7 @@ final class TrialMerge {
         if (missing == 0) {
             return;
         }
-        List<Review.WaitingPaths> waiting = rules.waiting();
+        List<Review.WaitingPaths> waiting = waiting(rules);
         boolean isUniform = waiting.size() == 1
                 && waiting.get(0).required().isEmpty()
                 && rules.counting().isEmpty();
@@ -250,6 +254,10 @@ final class TrialMerge {
                                 ? "ask an approver to run revtree approve " + entry.getId()
                                 : waiting.get(0).sentence()
                                         + (waiting.size() > 1 ? ", and its review lists the other paths" : "")));
+    }
+
+    private List<Review.WaitingPaths> waiting(Approvers rules) {
+        return rules.waiting(view.diff(), commits.listed().stream().map(filter::commit));
     }
 
     /** Returns the target for the landing, which takes only this change, and judges it again on each head. */
@@ -263,7 +271,7 @@ final class TrialMerge {
     }
 
     boolean mayReject() {
-        return view.mayWithdraw() || approvers.hasRights(permit);
+        return view.mayWithdraw() || (view.isVisible() && approvers.hasRights(permit));
     }
 
     /** Returns the preview without what the caller may not read. */
@@ -322,7 +330,7 @@ final class TrialMerge {
                 mayReject(),
                 commits.listed().stream().map(filter::commit).toList(),
                 commits.count(),
-                approvers.waiting(),
+                waiting(approvers),
                 discussion().comments(),
                 refusal(discussion()::checkWriter) == null);
     }
