@@ -200,6 +200,22 @@ class TeamReviewTest {
     }
 
     @Test
+    void teamsTalkInSharedCommentsWhichRelease05KeepsAndDoesNotTake() throws IOException {
+        String old = serveEarlier("0.5");
+        succeed("ci", "comment", "1", "both pass");
+        as("north").run("comment", "1", "fine here").fails(1, "--shared");
+        succeed("north", "comment", "1", "fine here", "--shared");
+
+        as("north").run("comment", "1", "lost", "--shared", old).fails(1, "no shared comments", "upgrade the server");
+        succeed("anna", "comment", "1", "by the earlier server", old);
+
+        assertThat(succeed("anna", "proposals", "1", old)).contains("both pass", "fine here");
+        assertThat(succeed("south", "proposals", "1"))
+                .contains("shared comment by north", "fine here", "(2 comments that you may not read)")
+                .doesNotContain("both pass", "earlier server");
+    }
+
+    @Test
     void release05LandsNothingOnTheApprovalOfARevokedToken() throws Exception {
         String old = serveEarlier("0.5");
         succeed("north", "approve", "1", expect());

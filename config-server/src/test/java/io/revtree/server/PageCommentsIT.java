@@ -36,6 +36,7 @@ class PageCommentsIT {
                 rules:
                   - {who: "token:Ben", write: /**, approve: /devices/olt-01/**}
                   - {who: "token:Cleo", read: /**, approve: /devices/olt-02/**}
+                  - {who: "token:Dora", read: /devices/olt-02/**, approve: /devices/olt-02/**}
                   - {who: "token:ci", read: /**, approve: /**}
                 protect: [{branch: main, paths: /devices/**, required: "token:ci"}]
                 """), network.root)
@@ -99,6 +100,29 @@ class PageCommentsIT {
                             ben.run(
                                     "const {scrollWidth, clientWidth} = document.documentElement; return String(scrollWidth - clientWidth)"))
                     .isEqualTo("0");
+        }
+    }
+
+    @Test
+    void teamsThatReadOnlyTheirPartsTalkInSharedComments() throws IOException {
+        branch.setField("/devices/olt-02", "vlan", 300);
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.find(".comments [type=checkbox]").click();
+            ben.find(FIELD).sendKeys("Any objections?");
+            ben.find(".comments button").click();
+            ben.find(".comments li", "shared");
+            ben.find(FIELD).sendKeys("olt-01 is fragile");
+            ben.find(".comments button").click();
+            ben.find(".comments li", "fragile");
+        }
+        try (Browser dora = network.logIn("Dora", Role.WRITE, "/proposals/1")) {
+            assertThat(dora.find(".comments", "1 comment that you may not read").getText())
+                    .contains("Any objections?", "everybody who sees the proposal will see it")
+                    .doesNotContain("fragile", "Share with");
+            dora.find(FIELD).sendKeys("None here.");
+            dora.find(".comments button").click();
+            assertThat(dora.find(".comments li", "None here.").getText()).contains("shared");
+            assertThat(dora.violations()).isEmpty();
         }
     }
 

@@ -72,13 +72,19 @@ public interface Proposals {
      */
     Review approve(long id, ChangeId expect, List<String> reads, int changesMax);
 
+    /** Adds a comment that is not shared. */
+    default Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+        return comment(id, text, expect, false);
+    }
+
     /**
      * Adds a comment to an open proposal.
      *
      * @param expect the id of the change that the comment is about; null for the present one
+     * @param isShared whether all who see the proposal read it, and not only the readers of its whole change
      * @throws io.revtree.UnexpectedChangeException if the proposal would make another change
      */
-    Review.Comment comment(long id, String text, @Nullable ChangeId expect);
+    Review.Comment comment(long id, String text, @Nullable ChangeId expect, boolean isShared);
 
     /** Ends a proposal without landing it. */
     Proposal reject(long id, @Nullable String reason);

@@ -32,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param commitCount the number of all these commits
  * @param waiting the protected paths that lack approvals, in up to 100 groups, and last one group for all hidden ones
  * @param comments the comments that the caller may read, oldest first
- * @param mayComment whether the caller can add one now
+ * @param mayComment whether the caller can add one now that is not shared
+ * @param mayCommentShared whether the caller can add a shared one now
+ * @param hiddenComments the number of the comments that the caller may not read
  */
 public record Review(
         Proposal proposal,
@@ -49,7 +51,9 @@ public record Review(
         @Bind(value = ADDED, after = "may_reject") int commitCount,
         @Bind(OMIT_EMPTY) List<WaitingPaths> waiting,
         @Bind(OMIT_EMPTY) List<Comment> comments,
-        @Bind(ADDED) boolean mayComment) {
+        @Bind(ADDED) boolean mayComment,
+        @Bind(ADDED) boolean mayCommentShared,
+        @Bind(ADDED) int hiddenComments) {
 
     /** Returns this review with another selection of its changes. */
     public Review showing(FirstChanges some) {
@@ -68,7 +72,9 @@ public record Review(
                 commitCount,
                 waiting,
                 comments,
-                mayComment);
+                mayComment,
+                mayCommentShared,
+                hiddenComments);
     }
 
     /**
@@ -91,7 +97,7 @@ public record Review(
      * @param paths the first five; empty for paths that the caller may not read
      * @param count the number of all; 0 for hidden paths
      * @param approvalsMissing the number of further approvers that each path needs; for hidden paths, with the required ones
-     * @param approvers up to ten of those who have the right to give these approvals, as the access file names them; empty if they are unknown
+     * @param approvers up to ten of those who can give these approvals, as the access file names them; empty if they are unknown
      * @param required the required approvers who have not approved
      * @param obstacle the reason for which one of the required approvers cannot approve this proposal; null if none is known
      */
@@ -126,13 +132,15 @@ public record Review(
      * @param change the id that the change had then; null if it had none, as with conflicts
      * @param isOutdated whether the proposal has another change by now
      * @param text plain text without markup
+     * @param isShared whether all who see the proposal read it, and not only the readers of its whole change
      */
     public record Comment(
             String author,
             Instant time,
             @Bind(name = "change_id") @Nullable ChangeId change,
             boolean isOutdated,
-            String text) {
+            String text,
+            @Bind(ADDED) boolean isShared) {
         /** The greatest length of a text in UTF-8. */
         public static final int BYTES_MAX = ProposalComments.TEXT_BYTES_MAX;
 

@@ -65,7 +65,7 @@ class ProposalCommentsTest {
         ChangeId first = network.change(id);
         Review.Comment comment = comment("cleo", " why?\r\n\t\0");
         assertThat(network.as("anna").review(id, 0).comments())
-                .containsExactly(new Review.Comment("cleo", comment.time(), first, false, " why?\r\n\t\0"));
+                .containsExactly(new Review.Comment("cleo", comment.time(), first, false, " why?\r\n\t\0", false));
         assertThat(network.audit).containsExactly("cleo comment {branch=main, change=" + first + ", proposal=1}");
 
         network.commit("work", "anna", 101, FREE);
@@ -135,6 +135,35 @@ class ProposalCommentsTest {
     }
 
     @Test
+    void theReaderOfAPartWritesAndReadsSharedCommentsAndCountsTheOthers() {
+        comment("bob", "about both");
+        network.as("bob").comment(id, "any objections?", null, true);
+        assertRefused(FORBIDDEN, "--shared", () -> comment("rita", "none"));
+        network.as("rita").comment(id, "none", network.change(id), true);
+
+        assertThat(network.audit).last().asString().contains("rita comment", "shared=true");
+        assertThat(network.as("rita").review(id, 0))
+                .extracting(Review::mayComment, Review::mayCommentShared, Review::hiddenComments)
+                .containsExactly(false, true, 1);
+        assertThat(network.as("cleo").review(id, 0).comments())
+                .extracting(Review.Comment::isShared)
+                .containsExactly(false, true, true);
+
+        network.commit("work", "anna", 101, FREE);
+        land();
+        assertThat(texts("rita")).containsExactly("any objections? (outdated)", "none (outdated)");
+        assertThat(network.as("rita").review(id, 0).hiddenComments()).isEqualTo(1);
+    }
+
+    @Test
+    void aCallerWhoDoesNotSeeTheProposalSharesNothing() {
+        network.grants.put("otto", List.of(Grant.reading(ReviewedNetwork.THIRD)));
+
+        assertThatThrownBy(() -> network.as("otto").comment(id, "hello", null, true))
+                .hasMessageContaining("there is no proposal");
+    }
+
+    @Test
     void theRoleReadOnlyReads() {
         comment("bob", "hello");
         Proposals reader = network.service(network.root, new Identity("cleo", Identity.Ceiling.READ))
@@ -143,6 +172,7 @@ class ProposalCommentsTest {
         assertThat(reader.review(id, 0).comments()).hasSize(1);
         assertThat(reader.review(id, 0).mayComment()).isFalse();
         assertRefused(FORBIDDEN, "role write", () -> reader.comment(id, "x", null));
+        assertRefused(FORBIDDEN, "role write", () -> reader.comment(id, "x", null, true));
     }
 
     @Test

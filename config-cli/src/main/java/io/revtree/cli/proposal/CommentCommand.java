@@ -20,12 +20,13 @@ import picocli.CommandLine.Parameters;
         name = "comment",
         description = {
             "Add a comment to an open proposal.",
-            "Only users who may read its whole change can read and write comments. revtree proposals PROPOSAL shows them."
+            "Without --shared, only users who may read its whole change can write or read it. revtree proposals PROPOSAL shows the comments."
         },
         footer = {
             "",
             "Examples:",
             "  revtree comment 7 'not before Friday'",
+            "  revtree comment 7 --shared 'fine for the north'",
             "  revtree comment 7 - --expect \"$change\" <rendered.diff"
         })
 public final class CommentCommand extends ProposalCommand {
@@ -45,12 +46,17 @@ public final class CommentCommand extends ProposalCommand {
             description = "Comment only if the change still has this id.")
     private @Nullable ChangeId expect;
 
+    @Option(
+            names = "--shared",
+            description = "Show the comment to all who see the proposal, also to those who may read only a part.")
+    private boolean isShared;
+
     @Override
     protected void run(Output out) {
         String comment = text.equals("-") ? stdin() : text;
         try (TreeConnection tree = openToWrite(author())) {
             Proposal proposal = review(tree, id, 0).proposal();
-            refusals(tree, out, proposal).run(() -> tree.service().proposals().comment(id, comment, expect));
+            refusals(tree, out, proposal).run(() -> tree.service().proposals().comment(id, comment, expect, isShared));
             note("proposal " + id + " has your comment");
         }
     }

@@ -53,6 +53,10 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         out.line("");
         printAdvice(review.change().advice());
         review.comments().forEach(this::printComment);
+        if (review.hiddenComments() > 0) {
+            line("(" + Text.count(review.hiddenComments(), "comment", "comments") + " that you may not read)");
+            out.line("");
+        }
         printState(review);
     }
 
@@ -145,7 +149,8 @@ record ReviewPrinter(TreeConnection tree, Output out) {
 
     private void printComment(Review.Comment comment) {
         ChangeId change = comment.change();
-        line("comment by " + comment.author() + " " + out.style().moment(comment.time())
+        line((comment.isShared() ? "shared " : "") + "comment by " + comment.author() + " "
+                + out.style().moment(comment.time())
                 + (change == null ? "" : " on change " + change.toString().substring(0, CHANGE_DIGITS))
                 + (comment.isOutdated() ? " (an earlier change)" : ""));
         comment.text()

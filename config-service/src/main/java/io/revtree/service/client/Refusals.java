@@ -89,6 +89,10 @@ record Refusals(String server, Answers answers) {
             return RequestException.unfit(server + " reverts only one commit at a time, and has committed nothing;"
                     + " upgrade the server, or revert the commits one by one, the newest first");
         }
+        if (detail.equals("there is no parameter shared here; there are expect")) {
+            return RequestException.unfit(
+                    server + " has no shared comments, and has added no comment; upgrade the server");
+        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);

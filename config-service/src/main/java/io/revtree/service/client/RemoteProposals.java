@@ -60,8 +60,8 @@ record RemoteProposals(Connection connection) implements Proposals {
     }
 
     @Override
-    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
-        return connection.call(new CommentOnProposal(id, expect, Review.Comment.checked(text)));
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect, boolean isShared) {
+        return connection.call(new CommentOnProposal(id, expect, isShared, Review.Comment.checked(text)));
     }
 
     @Override

@@ -148,19 +148,21 @@ public interface ProposalOperations {
     }
 
     /**
-     * Adds a comment to an open proposal. The caller must be allowed to read its whole change.
+     * Adds a comment to an open proposal. A caller who may not read its whole change must share the comment.
      *
      * @param expect the {@code change_id} that the comment is about. For another change, the answer is 409
+     * @param shared whether all who see the proposal read it, and not only the readers of its whole change
      * @param text plain text of up to 64 KiB in UTF-8, such as {@code Not before Friday}
      */
     @Served(rpc = "CommentOnProposal", method = "POST", path = "/v1/proposals/{id}/comments", role = WRITE)
     record CommentOnProposal(
             @Bind(REQUIRED) long id,
             @Nullable ChangeId expect,
+            boolean shared,
             @Bind({REQUIRED, IN_BODY}) String text) implements Operation<Review.Comment> {
         @Override
         public Review.Comment run(Context call) {
-            return call.tree().proposals().comment(id, text, expect);
+            return call.tree().proposals().comment(id, text, expect, shared);
         }
     }
 

@@ -17,28 +17,32 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The comments on a proposal, for one caller. A comment can quote any part of the change that its author saw, so its reader must be allowed
- * to read both that change and the present one, with their heirs. Immutable.
+ * to read both that change and the present one, with their heirs. A shared comment is for all who see the proposal. Immutable.
  *
  * @param change the present change
  * @param changeId its id; empty if it has none
  */
 record Discussion(ConfigRoot root, ProposalView view, Change change, String changeId) {
-    /** Returns the comments that the caller may read. */
-    List<Comment> comments() {
-        if (!mayRead()) {
-            return List.of();
-        }
-        Map<String, Boolean> readable = new HashMap<>();
-        return root.proposalRecords().comments().on(view.entry()).stream()
-                .filter(each -> view.permit().readsAll()
-                        || (!changeId.isEmpty() && changeId.equals(each.getChange()))
-                        || readable.computeIfAbsent(each.getBase() + each.getHead(), unused -> readsChangeOf(each)))
+    /** The comments that the caller may read, and the number of the others. */
+    record Shown(List<Comment> readable, int hidden) {}
+
+    Shown comments() {
+        List<StoredComment> all = root.proposalRecords().comments().on(view.entry());
+        boolean mayRead = !all.isEmpty() && mayRead();
+        Map<String, Boolean> byCommits = new HashMap<>();
+        Predicate<StoredComment> readsItsChange = each -> view.permit().readsAll()
+                || (!changeId.isEmpty() && changeId.equals(each.getChange()))
+                || byCommits.computeIfAbsent(each.getBase() + each.getHead(), unused -> readsChangeOf(each));
+        List<Comment> readable = all.stream()
+                .filter(each -> each.getIsShared() || (mayRead && readsItsChange.test(each)))
                 .map(this::shown)
                 .toList();
+        return new Shown(readable, all.size() - readable.size());
     }
 
     private boolean mayRead() {
@@ -59,22 +63,22 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
     }
 
     /** Refuses a caller who may not comment. */
-    void checkWriter() {
+    void checkWriter(boolean isShared) {
         Identity caller = view.permit().caller();
         if (caller.ceiling() == Identity.Ceiling.READ) {
             throw RequestException.forbidden(caller.name() + " has the role read, and commenting needs the role write");
-        } else if (!mayRead()) {
-            throw view.permit()
-                    .refusal("read all nodes that proposal " + view.entry().getId()
-                            + " changes, which commenting requires");
+        } else if (!isShared && !mayRead()) {
+            throw RequestException.forbidden(caller.name() + " may not read all nodes that proposal "
+                    + view.entry().getId() + " changes; comment with --shared, for all who see the proposal");
         }
     }
 
     /** Adds the comment of a caller who has passed {@link #checkWriter}. */
-    Comment add(String text) {
+    Comment add(String text, boolean isShared) {
         StoredComment comment = StoredComment.newBuilder()
                 .setAuthor(view.permit().caller().name())
                 .setText(text)
+                .setIsShared(isShared)
                 .setChange(changeId)
                 .setHead(StoredProposals.text(view.diff().head()))
                 .setBase(isWithinBranch() ? StoredProposals.text(view.diff().base()) : "")
@@ -103,6 +107,7 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
                 StoredProposals.instant(stored.getTime()),
                 about.isEmpty() ? null : ChangeId.parse(about),
                 !isCurrent,
-                stored.getText());
+                stored.getText(),
+                stored.getIsShared());
     }
 }

@@ -107,6 +107,7 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
         String refusal = StoredProposals.alreadyEnded(entry).getMessage();
         ConfigDiff whole = diff.whole();
         ProposedCommits commits = diff.commits(root);
+        Discussion.Shown comments = new Discussion(root, this, diff.forRights(root), entry.getChange()).comments();
         return new Review(
                 proposal(status),
                 diff.head(),
@@ -126,7 +127,9 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
                 commits.listed().stream().map(filter::commit).toList(),
                 commits.count(),
                 List.of(),
-                new Discussion(root, this, diff.forRights(root), entry.getChange()).comments(),
-                false);
+                comments.readable(),
+                false,
+                false,
+                comments.hidden());
     }
 }

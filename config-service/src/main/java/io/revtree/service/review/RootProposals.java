@@ -166,12 +166,13 @@ public final class RootProposals implements Proposals {
     }
 
     @Override
-    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect, boolean isShared) {
         String checked = Review.Comment.checked(text);
         ProposalView view = view(id);
         checkOpen(view.entry());
-        Review.Comment comment = trial(view).comment(checked, expect);
-        audit("comment", view.entry(), Map.of("change", Objects.toString(comment.change(), "")));
+        Review.Comment comment = trial(view).comment(checked, expect, isShared);
+        String change = Objects.toString(comment.change(), "");
+        audit("comment", view.entry(), isShared ? Map.of("change", change, "shared", true) : Map.of("change", change));
         return comment;
     }
 

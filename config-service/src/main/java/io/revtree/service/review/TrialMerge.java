@@ -182,12 +182,12 @@ final class TrialMerge {
     }
 
     /** @param expect the change that the comment is about; null for any, also one that cannot be merged */
-    Review.Comment comment(String text, @Nullable ChangeId expect) {
-        discussion().checkWriter();
+    Review.Comment comment(String text, @Nullable ChangeId expect, boolean isShared) {
+        discussion().checkWriter(isShared);
         if (expect != null && !expect.equals(preview.changeId())) {
             checkChange(expect);
         }
-        return discussion().add(text);
+        return discussion().add(text, isShared);
     }
 
     private Discussion discussion() {
@@ -315,6 +315,7 @@ final class TrialMerge {
     }
 
     Review review(RootProposals.Merger merger, int changesMax) {
+        Discussion.Shown comments = discussion().comments();
         return new Review(
                 view.proposal(status()),
                 view.diff().head(),
@@ -331,8 +332,10 @@ final class TrialMerge {
                 commits.listed().stream().map(filter::commit).toList(),
                 commits.count(),
                 waiting(approvers),
-                discussion().comments(),
-                refusal(discussion()::checkWriter) == null);
+                comments.readable(),
+                refusal(() -> discussion().checkWriter(false)) == null,
+                refusal(() -> discussion().checkWriter(true)) == null,
+                comments.hidden());
     }
 
     /** An approver needs no right to write, so only the proposer is told to ask for one. */

@@ -1,5 +1,6 @@
 // The comments on a proposal, and the form that adds one. A comment is text, whatever markup it has.
 import {html, nothing} from '../lit/lit-html.js';
+import {some} from '../data/texts.js';
 import {asProblem, send, withQuery} from '../client/api.js';
 import {element} from '../widgets/dom.js';
 import {time} from '../widgets/values.js';
@@ -7,11 +8,20 @@ import {time} from '../widgets/values.js';
 /** Indentation, columns or the marks of a diff, which need a font of fixed width and unbroken lines. */
 const PREFORMATTED = /^(@@ |\+\+\+ |[-+]? {2}|[-+ ]?\t)/m;
 
+const AUDIENCE_CHOICE = html`<span>
+  <label><input type="checkbox" name="shared" value="true" /> Share with everybody who sees the proposal</label>
+  <span class="facts">Otherwise, only those who may read the whole change will see it.</span>
+</span>`;
+
+const ONLY_SHARED = html`<input type="hidden" name="shared" value="true" />
+  <span class="facts">You may read only a part of the change, so everybody who sees the proposal will see it.</span>`;
+
 /** @param {ReviewComment} comment */
-const entry = ({author, time: when, change_id, outdated, text}) =>
+const entry = ({author, time: when, change_id, outdated, shared, text}) =>
   html`<li class="panel ${outdated ? 'outdated' : ''}">
     <p class="writer">
       <b><bdi>${author}</bdi></b> <span class="facts">${time(when)}</span>
+      ${shared ? html`<span class="facts" title="Everybody who sees the proposal can read it">shared</span>` : nothing}
       ${outdated ? html`<span class="earlier">on an earlier change</span>` : nothing}
       ${change_id ? html`<code class="facts" title=${change_id}>${change_id.slice(0, 12)}</code>` : nothing}
     </p>
@@ -40,22 +50,27 @@ function draft(key, text) {
  * @param {string} route
  * @param {Review} review
  */
-function commentForm(page, route, {proposal, change, may_comment}) {
+function commentForm(page, route, {proposal, change, may_comment, may_comment_shared}) {
   const key = `comment ${page.caller.name} ${proposal.id} ${proposal.time}`;
-  if (!may_comment && !draft(key)) return nothing;
+  if (!may_comment_shared && !draft(key)) return nothing;
   /** @param {Event & {currentTarget: HTMLTextAreaElement}} event */
   const keep = ({currentTarget}) => draft(key, currentTarget.value);
   /** @param {Event & {currentTarget: HTMLFormElement}} event */
   const submit = async (event) => {
     event.preventDefault();
-    const field = /** @type {HTMLTextAreaElement} */ (element('textarea', event.currentTarget));
-    const refusal = /** @type {HTMLElement} */ (element('.problem', event.currentTarget));
+    const form = event.currentTarget;
+    const field = /** @type {HTMLTextAreaElement} */ (element('textarea', form));
+    const refusal = /** @type {HTMLElement} */ (element('.problem', form));
+    const shared = new FormData(form).get('shared')?.toString();
     if (field.readOnly) return;
     field.readOnly = true;
     refusal.textContent = '';
     try {
-      await send('POST', withQuery(`${route}/comments`, {expect: change.change_id}), {body: {text: field.value}});
+      await send('POST', withQuery(`${route}/comments`, {expect: change.change_id, shared}), {
+        body: {text: field.value},
+      });
       field.value = draft(key, '');
+      form.reset();
     } catch (caught) {
       const {reason, message} = asProblem(caught);
       refusal.textContent =
@@ -78,7 +93,7 @@ function commentForm(page, route, {proposal, change, may_comment}) {
     ></textarea>
     <p class="problem" role="alert"></p>
     <p class="send">
-      <span class="facts">Everybody who may read the whole change will see it.</span>
+      ${may_comment || !may_comment_shared ? AUDIENCE_CHOICE : ONLY_SHARED}
       <button>Comment</button>
     </p>
   </form>`;
@@ -90,14 +105,15 @@ function commentForm(page, route, {proposal, change, may_comment}) {
  * @param {Review} review
  */
 export function discussion(page, route, review) {
-  const {comments = []} = review;
+  const {comments = [], hidden_comments} = review;
   const form = commentForm(page, route, review);
-  return comments.length || form !== nothing
+  return comments.length || hidden_comments || form !== nothing
     ? html`<section class="comments" aria-label="Comments">
         <h2>Comments</h2>
         <ol class="bare">
           ${comments.map(entry)}
         </ol>
+        ${hidden_comments ? html`<p class="facts">${some(hidden_comments, 'comment')} that you may not read.</p>` : nothing}
         ${form}
       </section>`
     : nothing;
