@@ -12,6 +12,8 @@ import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +23,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The review across teams of docs/guides/proposals.md in the shell, also beside releases 0.4 and 0.5. */
 @Tag("ci")
@@ -46,6 +51,9 @@ class TeamReviewTest {
     private final RevtreeServer server;
     private @Nullable Process earlier;
 
+    /** Runs once, before the next commit of an earlier release reaches the store. */
+    private final AtomicReference<Runnable> beforeSharedWrite = new AtomicReference<>(() -> {});
+
     TeamReviewTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
         CommandLineRun direct = new CommandLineRun(folder).initSmall();
@@ -61,7 +69,7 @@ class TeamReviewTest {
                         edit -> Stream.of("olt-1", "olt-2").forEach(id -> edit.setField("/devices/" + id, "vlan", 70)));
         server = TestServers.builder(root)
                 .port(0)
-                .store(store)
+                .store(intercepted())
                 .tokens(file)
                 .access(AccessFile.open(direct.file("access.yaml", withoutRequired()), root))
                 .start();
@@ -77,6 +85,21 @@ class TeamReviewTest {
                 root) {
             server.close();
         }
+    }
+
+    private KvStore intercepted() {
+        return (KvStore) Proxy.newProxyInstance(
+                KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("publish")) {
+                        Objects.requireNonNull(beforeSharedWrite.getAndSet(() -> {}))
+                                .run();
+                    }
+                    try {
+                        return method.invoke(store, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNullElse(e.getCause(), e);
+                    }
+                });
     }
 
     private String withoutRequired() {
@@ -113,16 +136,20 @@ class TeamReviewTest {
         return "--store=http://" + server.uri().getAuthority() + "?token=" + tokens.get("admin");
     }
 
-    /** Starts a server of a release on the same store, and returns the option that leads to it. */
-    private String serveEarlier(String release) throws IOException {
-        Path older = Files.writeString(folder.resolve("older.yaml"), OLDER_ACCESS);
-        ProcessBuilder builder = new ProcessBuilder(EarlierLibrary.commandLine(
+    private List<String> serveCommand(String release, Path accessFile) {
+        return EarlierLibrary.commandLine(
                 release,
                 "serve",
                 "--listen=0",
                 sharedStore(),
                 "--tokens=" + folder.resolve("tokens"),
-                "--access=" + older));
+                "--access=" + accessFile);
+    }
+
+    /** Starts a server of a release on the same store, and returns the option that leads to it. */
+    private String serveEarlier(String release) throws IOException {
+        Path older = Files.writeString(folder.resolve("older.yaml"), OLDER_ACCESS);
+        ProcessBuilder builder = new ProcessBuilder(serveCommand(release, older));
         builder.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
         earlier = builder.redirectError(folder.resolve("err").toFile()).start();
         return "--server=http://" + URI.create(earlier.inputReader().readLine()).getAuthority();
@@ -227,6 +254,34 @@ class TeamReviewTest {
         succeed("north", "approve", "1", expect(), old);
         succeed("south", "approve", "1", expect(), old);
         succeed("anna", "land", "1");
+    }
+
+    @Test
+    void release05LandsNothingOnAnApprovalThatIsWithdrawnDuringItsLanding() throws Exception {
+        String old = serveEarlier("0.5");
+        succeed("north", "approve", "1", expect(), old);
+        assertThat(succeed("anna", "proposals", "1", old)).contains("ready to land");
+        as("north").run("approve", "1", "--withdraw", old).fails(3, "upgrade the server");
+
+        beforeSharedWrite.set(() -> succeed("north", "approve", "1", "--withdraw"));
+        as("anna").run("land", "1", old).fails(1, "requires withdrawals");
+
+        assertThat(review()).contains("cannot land").doesNotContain("approved by");
+        succeed("anna", "set", "/", "name=other", old);
+        succeed("anna", "reject", "1");
+        succeed("anna", "propose", "work", "-m", "again", old);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"propose: /devices/**", "steer: push", "extend: true"})
+    void release05RefusesAnAccessFileWithALaterRight(String right) throws Exception {
+        Path file = Files.writeString(folder.resolve("later.yaml"), "rules: [{who: 'token:anna', " + right + "}]");
+        succeed("anna", "access", "check", file.toString());
+
+        ProgramRun run = ProgramRun.of(folder, serveCommand("0.5", file), Map.of());
+
+        assertThat(run.code()).isNotZero();
+        assertThat(run.err()).contains("a rule has no key " + right.substring(0, right.indexOf(':')));
     }
 
     @Test

@@ -224,6 +224,19 @@ public final class ProposalRecords implements Workflow {
         }));
     }
 
+    /** Removes the approval of whoever has given one. The proposal has landed afterwards, with that approval, if a landing was faster. */
+    public @Nullable Entry withdraw(Entry entry, Approval given) {
+        return settled(landings.changeBetweenLandings(
+                entry,
+                old -> old.toBuilder()
+                        .clearApprovals()
+                        .addAllApprovals(old.getApprovalsList().stream()
+                                .filter(each -> !haveOneApprover(each, given))
+                                .toList())
+                        .setHasWithdrawal(true)
+                        .build()));
+    }
+
     private static boolean haveOneApprover(Approval one, Approval other) {
         String subject = one.getLogin().getSubject();
         return one.getApprover().equals(other.getApprover())
@@ -244,7 +257,7 @@ public final class ProposalRecords implements Workflow {
      * Records the commit of a landing before it is sent.
      *
      * @param facts the merged commit, its base, the change and the approvers
-     * @return false if the proposal has ended, so that the commit must not be sent
+     * @return false if the proposal has ended or has lost one of these approvals, so that the commit must not be sent
      */
     public boolean announce(Entry entry, Commit commit, Landing facts) {
         return landings.announce(entry, commit, facts.toBuilder());

@@ -76,6 +76,7 @@ class PageCommentsIT {
 
     @Test
     void aTeamApprovesItsPartAndADiffStaysText() throws IOException {
+        network.tokens.add("Cleo", Role.WRITE);
         service.as("Cleo").proposals().comment(1, "Please move olt-02 too.", null);
         branch.setField("/devices/olt-02", "vlan", 300);
         service.as("ci").proposals().comment(1, DIFF, null);
@@ -123,6 +124,18 @@ class PageCommentsIT {
             dora.find(".comments button").click();
             assertThat(dora.find(".comments li", "None here.").getText()).contains("shared");
             assertThat(dora.violations()).isEmpty();
+        }
+    }
+
+    @Test
+    void anApproverWithdrawsItsApproval() throws IOException {
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.find("button.main", "Approve").click();
+            ben.find(".verdict button", "Withdraw approval").click();
+            ben.find("dialog button", "Withdraw").click();
+
+            ben.find(".verdict button.main", "Approve");
+            assertThat(ben.all(".approvals li")).isEmpty();
         }
     }
 

@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,6 +71,22 @@ class ProposalFaultsTest {
 
         Servers() {
             propose(root, 100);
+            approve();
+        }
+
+        void approve() {
+            sound.approve(1, Objects.requireNonNull(sound.review(1, 0).change().changeId()), 0);
+        }
+
+        /** Withdraws the approval on the first server; returns false if the proposal has landed. */
+        boolean tryWithdrawing() {
+            try {
+                return sound.withdrawApproval(1, 0).approvals().isEmpty();
+            } catch (ConfigException e) {
+                assertThat(e).hasMessageContaining("was landed");
+                assertThat(sound.review(1, 0).approvals()).hasSize(1);
+                return false;
+            }
         }
 
         int vlan() {
@@ -158,6 +175,41 @@ class ProposalFaultsTest {
             assertThat(hasLanded).isNotEqualTo(isRejected.get());
             servers.assertEnded(hasLanded);
         });
+    }
+
+    @Test
+    void ofALandingAndAWithdrawalAtOnceOneWinsAndBothKnowIt() {
+        atEachWrite((servers, write) -> {
+            AtomicBoolean isWithdrawn = new AtomicBoolean();
+            servers.store.before(write.call, write.nth, () -> isWithdrawn.set(servers.tryWithdrawing()));
+
+            boolean hasLanded = servers.tryLanding();
+
+            assertThat(hasLanded).isNotEqualTo(isWithdrawn.get()).isEqualTo(servers.vlan() == 100);
+        });
+    }
+
+    @Test
+    void aCommitThatIsStillOnItsWayDoesNotLandAfterAWithdrawal() {
+        atEachWrite((servers, write) -> {
+            servers.store.before(write.call, write.nth, () -> servers.store.downFrom(1));
+            servers.store.fail(write.call, write.nth, Fault.LANDS_LATE);
+            servers.tryLanding();
+
+            boolean isWithdrawn = servers.tryWithdrawing();
+            servers.store.heal().landLate();
+
+            assertThat(servers.vlan()).isEqualTo(isWithdrawn ? 1 : 100);
+        });
+    }
+
+    @Test
+    void anApprovalThatIsRepeatedDoesNotStopALanding() {
+        try (Servers servers = new Servers()) {
+            servers.store.before(Call.PUBLISH, 1, servers::approve);
+
+            assertThat(servers.tryLanding()).isTrue();
+        }
     }
 
     @Test

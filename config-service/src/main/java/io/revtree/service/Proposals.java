@@ -72,6 +72,9 @@ public interface Proposals {
      */
     Review approve(long id, ChangeId expect, List<String> reads, int changesMax);
 
+    /** Withdraws the caller's approval of an open proposal, if it has one. No landing counts it once this has returned. */
+    Review withdrawApproval(long id, int changesMax);
+
     /** Adds a comment that is not shared. */
     default Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
         return comment(id, text, expect, false);

@@ -237,6 +237,32 @@ class ProposalsTest {
     }
 
     @Test
+    void anApproverWithdrawsItsOwnApprovalAndCanGiveItAgain() {
+        network.protections.add(new Protection("main", List.of(PROTECTED), 2));
+        long id = network.propose(PROTECTED);
+        network.approve("bob", id);
+        user("corp:dora", "17", List.of()).approve(id, network.change(id), 0);
+        network.audit.clear();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(user("corp:renamed", "17", List.of())
+                            .withdrawApproval(id, 0)
+                            .approvals())
+                    .extracting(Review.Approval::approver)
+                    .containsExactly("bob");
+        }
+
+        assertThat(network.audit)
+                .containsExactly(
+                        "corp:renamed withdrawal {branch=main, change=" + network.change(id) + ", proposal=1}");
+        assertNeeds(1, id);
+        user("corp:dora", "17", List.of()).approve(id, network.change(id), 0);
+        network.as("anna").land(id, null, 0);
+        assertRefused(
+                Reason.PROPOSAL_CONFLICT, "was landed", () -> network.as("bob").withdrawApproval(id, 0));
+    }
+
+    @Test
     void aUserWhoIsRenamedAtTheIssuerStaysOnePerson() {
         network.protections.add(new Protection("main", List.of(PROTECTED), 2));
         network.commit("work", "corp:dora", 100, PROTECTED);

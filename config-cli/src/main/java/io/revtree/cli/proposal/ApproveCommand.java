@@ -23,7 +23,13 @@ import picocli.CommandLine.Parameters;
             "The approval becomes void if the change is altered. Without --expect, the command needs a terminal, where it shows"
                     + " the change and asks."
         },
-        footer = {"", "Examples:", "  revtree approve 7", "  revtree approve 7 --expect \"$change\""})
+        footer = {
+            "",
+            "Examples:",
+            "  revtree approve 7",
+            "  revtree approve 7 --expect \"$change\"",
+            "  revtree approve 7 --withdraw"
+        })
 public final class ApproveCommand extends ProposalCommand {
 
     @Parameters(paramLabel = "PROPOSAL", description = "The id of the proposal.")
@@ -43,13 +49,31 @@ public final class ApproveCommand extends ProposalCommand {
                     "A node or container that you have tested the change with. The approval is void once it changes on the target branch.")
     private List<String> reads = List.of();
 
+    @Option(names = "--withdraw", description = "Withdraw your approval.")
+    private boolean withdraws;
+
     @Override
     protected void run(Output out) {
+        if (withdraws) {
+            withdraw();
+            return;
+        }
         ChangeId seen = expect == null ? ask(out) : expect;
         try (TreeConnection tree = openToWrite(author())) {
             Proposal proposal = review(tree, id, 0).proposal();
             refusals(tree, out, proposal)
                     .run(() -> tell(tree.service().proposals().approve(id, seen, reads, 0)));
+        }
+    }
+
+    private void withdraw() {
+        if (expect != null || !reads.isEmpty()) {
+            throw usage("--withdraw removes your approval of any change; leave out --expect and --reads");
+        }
+        try (TreeConnection tree = openToWrite(author())) {
+            Review unused = review(tree, id, 0); // checks the id and --branch
+            Review left = tree.service().proposals().withdrawApproval(id, 0);
+            note("proposal " + id + " does not have your approval; " + ProposalLines.state(left));
         }
     }
 

@@ -26,8 +26,17 @@ import org.slf4j.LoggerFactory;
 public final class AuditLog {
 
     /** The events that the manual lists. */
-    public static final List<String> EVENTS =
-            List.of("refusal", "reveal", "approval", "comment", "rejection", "landing", "override", "rollout", "login");
+    public static final List<String> EVENTS = List.of(
+            "refusal",
+            "reveal",
+            "approval",
+            "withdrawal",
+            "comment",
+            "rejection",
+            "landing",
+            "override",
+            "rollout",
+            "login");
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.audit");
 

@@ -14,6 +14,7 @@ import io.revtree.service.operation.ProposalOperations.LandProposal;
 import io.revtree.service.operation.ProposalOperations.ListProposals;
 import io.revtree.service.operation.ProposalOperations.Propose;
 import io.revtree.service.operation.ProposalOperations.RejectProposal;
+import io.revtree.service.operation.ProposalOperations.WithdrawApproval;
 import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.RequestException;
 import io.revtree.status.Deadline;
@@ -57,6 +58,11 @@ record RemoteProposals(Connection connection) implements Proposals {
     public Review approve(long id, ChangeId expect, List<String> reads, int changesMax) {
         int asked = Answers.changesToAsk(expect, changesMax);
         return shortened(connection.call(new ApproveProposal(id, expect, reads, asked)), changesMax);
+    }
+
+    @Override
+    public Review withdrawApproval(long id, int changesMax) {
+        return connection.call(new WithdrawApproval(id, changesMax));
     }
 
     @Override

@@ -147,6 +147,16 @@ public interface ProposalOperations {
         }
     }
 
+    /** Withdraws the caller's approval. It succeeds if there is none, and the answer is 409 if the proposal has ended. */
+    @Served(rpc = "WithdrawApproval", method = "DELETE", path = "/v1/proposals/{id}/approval", role = WRITE)
+    record WithdrawApproval(
+            @Bind(REQUIRED) long id, @Bind(CHANGE_LIMIT) int changes) implements Operation<Review> {
+        @Override
+        public Review run(Context call) {
+            return call.tree().proposals().withdrawApproval(id, changes);
+        }
+    }
+
     /**
      * Adds a comment to an open proposal. A caller who may not read its whole change must share the comment.
      *

@@ -229,9 +229,16 @@ final class Approvers {
 
     /** Returns whether a caller has made a proposal, perhaps under an earlier name. */
     static boolean isProposer(Identity caller, Entry entry) {
-        return caller.name().equals(entry.getProposer())
-                || (!entry.getProposerSubject().isEmpty()
-                        && entry.getProposerSubject().equals(subject(caller)));
+        return is(caller, entry.getProposer(), entry.getProposerSubject());
+    }
+
+    /** Returns whether a caller has given an approval, perhaps under an earlier name. */
+    static boolean hasGiven(Identity caller, Approval approval) {
+        return is(caller, approval.getApprover(), approval.getLogin().getSubject());
+    }
+
+    private static boolean is(Identity caller, String name, String subject) {
+        return caller.name().equals(name) || (!subject.isEmpty() && subject.equals(subject(caller)));
     }
 
     /** Returns the text that identifies the user of an issuer under any name; empty for other callers. */

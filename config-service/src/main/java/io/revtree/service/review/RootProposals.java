@@ -166,6 +166,21 @@ public final class RootProposals implements Proposals {
     }
 
     @Override
+    public Review withdrawApproval(long id, int changesMax) {
+        ProposalView view = view(id);
+        checkOpen(view.entry());
+        for (Approval each : view.entry().getApprovalsList()) {
+            if (Approvers.hasGiven(permit.caller(), each)) {
+                Entry left = present(id, records.withdraw(view.entry(), each));
+                checkOpen(left);
+                audit("withdrawal", left, Map.of("change", ProposalRecords.changeOf(each)));
+                view = view.withEntry(left);
+            }
+        }
+        return trial(view).review(merger, changesMax);
+    }
+
+    @Override
     public Review.Comment comment(long id, String text, @Nullable ChangeId expect, boolean isShared) {
         String checked = Review.Comment.checked(text);
         ProposalView view = view(id);
@@ -242,7 +257,8 @@ public final class RootProposals implements Proposals {
                 .with(CommitOptions.standard().message(message(entry, facts)))
                 .prepareAnnouncedMerge(head.toString(), commit -> {
                     if (!records.announce(entry, commit, facts)) {
-                        throw StoredProposals.conflict("proposal " + entry.getId() + " has just ended");
+                        throw StoredProposals.conflict("proposal " + entry.getId()
+                                + " has just ended or lost an approval, and nothing has landed; look at its review");
                     }
                 });
         WriteOptions how = view.mergeOptions(changesMax);

@@ -46,6 +46,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The feature of the proposals' side branch while protections require approvers, whom release 0.4 would not wait for. */
     public static final String REQUIRED_APPROVERS = "required_approvers";
 
+    /** The same while an open proposal has lost an approval, which a landing of release 0.5 may have read before. */
+    public static final String WITHDRAWALS = "withdrawals";
+
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 
     /**
@@ -79,7 +82,15 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     SchemaBody ofTypes() {
         return requiring(required.stream()
                 .filter(feature -> !List.of(
-                                ROLLOUTS, WAVES, CANARY_KINDS, AGENTS, DISPUTES, IDENTITY, NATIVE, REQUIRED_APPROVERS)
+                                ROLLOUTS,
+                                WAVES,
+                                CANARY_KINDS,
+                                AGENTS,
+                                DISPUTES,
+                                IDENTITY,
+                                NATIVE,
+                                REQUIRED_APPROVERS,
+                                WITHDRAWALS)
                         .contains(feature))
                 .toList());
     }

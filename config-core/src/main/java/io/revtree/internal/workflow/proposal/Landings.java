@@ -8,21 +8,25 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.records.Announcement;
 import io.revtree.internal.workflow.records.Announcement.Verdict;
+import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Announcement}s by which a proposal lands at most once, and never after its rejection. Thread-safe.
+ * The {@link Announcement}s by which a proposal lands at most once, and never after its rejection or the withdrawal of one of its
+ * approvals. Thread-safe.
  *
- * <p>A commit is announced only if the entry is open and the commit's parent has no earlier landing. After a rejection, an announced
- * commit is fenced off by a new epoch, as a collection does, or else has won.
+ * <p>A commit is announced only if the entry is open and has its approvals, and the commit's parent has no earlier landing. After a
+ * rejection and before a withdrawal, an announced commit is fenced off by a new epoch, as a collection does, or else has won.
  */
 public record Landings(Repository repository, ProposalEntries entries) {
 
@@ -39,22 +43,50 @@ public record Landings(Repository repository, ProposalEntries entries) {
                 .setLander(commit.author())
                 .setToken(SystemCalls.random())
                 .build();
+        List<Approval> counted = withoutTimes(entry).stream()
+                .filter(each -> landing.getApproversList().contains(each.getApprover()))
+                .toList();
+        Predicate<Entry> mayLand =
+                now -> now.getState() == Entry.State.OPEN && withoutTimes(now).containsAll(counted);
         Entry after = entries.change(entry, old -> {
             Entry now = decided(old, old.getLandingsList(), parent, false);
-            return now.getState() != Entry.State.OPEN || now.getLandingsList().contains(landing)
+            return !mayLand.test(now) || now.getLandingsList().contains(landing)
                     ? now
                     : now.toBuilder().addLandings(landing).build();
         });
-        return after != null && after.getState() == Entry.State.OPEN;
+        return after != null && mayLand.test(after);
+    }
+
+    /** Returns the approvals of an entry, so that a repeated one equals the first. */
+    private static List<Approval> withoutTimes(Entry entry) {
+        return entry.getApprovalsList().stream()
+                .map(each -> each.toBuilder().clearTime().build())
+                .toList();
+    }
+
+    /** Changes an open entry at a moment when no commit is on its way; returns it unchanged if it has ended, and null if it is gone. */
+    public @Nullable Entry changeBetweenLandings(Entry entry, UnaryOperator<Entry> change) {
+        Predicate<Entry> isOpen = now -> now.getState() == Entry.State.OPEN;
+        while (true) {
+            Entry now = entries.change(
+                    entry, old -> isOpen.test(old) && old.getLandingsCount() == 0 ? change.apply(old) : old);
+            if (now == null || !isOpen.test(now) || now.getLandingsCount() == 0) {
+                return now;
+            }
+            Entry unused = settle(now, true);
+        }
     }
 
     /** Decides the announced commits of an entry, as far as possible; returns null if the entry is gone. */
     public @Nullable Entry settle(Entry entry) {
+        return settle(entry, entry.getState() == Entry.State.REJECTED || entry.getLandingsCount() >= UNDECIDED_MAX);
+    }
+
+    private @Nullable Entry settle(Entry entry, boolean fences) {
         List<Landing> announced = entry.getLandingsList();
         if (announced.isEmpty()) {
             return entry;
         }
-        boolean fences = entry.getState() == Entry.State.REJECTED || announced.size() >= UNDECIDED_MAX;
         if (fences) {
             CollectionEpochs epochs = new CollectionEpochs(repository.store());
             epochs.raise(epochs.next());

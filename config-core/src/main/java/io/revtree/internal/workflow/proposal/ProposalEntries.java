@@ -10,6 +10,7 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Records;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -47,7 +48,14 @@ public final class ProposalEntries {
         }
 
         List<String> features() {
-            return hasRequiredApprovers ? List.of(SchemaBody.REQUIRED_APPROVERS) : List.of();
+            List<String> features = new ArrayList<>();
+            if (hasRequiredApprovers) {
+                features.add(SchemaBody.REQUIRED_APPROVERS);
+            }
+            if (entries.all().anyMatch(each -> each.getHasWithdrawal() && each.getState() == Entry.State.OPEN)) {
+                features.add(SchemaBody.WITHDRAWALS);
+            }
+            return features;
         }
 
         Optional<Entry> withToken(long token) {

@@ -181,6 +181,7 @@ function nextStep(page, route, review) {
   const verb = approvals_missing ? 'approve' : 'land';
   const obstacle = approvals_missing ? why_not_approve : why_not_land;
   const hasApproved = review.approvals.some(({approver, why_void}) => approver === page.caller.name && !why_void);
+  const mayWithdraw = review.approvals.some(({approver}) => approver === page.caller.name); // a void one can count again
   const isUnread = !obstacle && change.change_id !== readChange;
   const run = page.action(async () => {
     try {
@@ -198,6 +199,13 @@ function nextStep(page, route, review) {
     readChange = change.change_id;
     return page.again();
   };
+  const withdraw = () =>
+    ask({
+      title: `Withdraw your approval of proposal #${proposal.id}`,
+      action: 'Withdraw',
+      content: () => html`<p>The proposal stays open, and you can approve it again.</p>`,
+      submit: () => send('DELETE', `${route}/approval`).then(page.again),
+    });
   const reject = () =>
     ask({
       title: `Reject proposal #${proposal.id}`,
@@ -220,6 +228,7 @@ function nextStep(page, route, review) {
     }
     <div class="actions">
       ${!obstacle && approvals_missing && !hasApproved ? button('Approve') : nothing}
+      ${mayWithdraw ? html`<button class="quiet" @click=${withdraw}>Withdraw approval</button>` : nothing}
       ${may_reject ? html`<button class="quiet" @click=${reject}>Reject</button>` : nothing}
     </div>
     ${
