@@ -49,7 +49,7 @@ final class AllowedDifferences {
     private static final Pattern LISTED_COMMITS = Pattern.compile("(?<=name one of )<commit-[^\"]*");
 
     private static final Pattern SIGNS_OF_HEIRS =
-            Pattern.compile(",\"(comments\":\\[[^]]*]|(may_comment|approvals_missing)\":\\w+"
+            Pattern.compile(",\"(comments\":\\[[^]]*]|(may_comment|hidden_comments|approvals_missing)\":\\w+"
                     + "|status\":\"(?i:ready|needs_approval)\"|why_not_land\":\"[^\"]*\"|waiting\":\\[\\{.*?}])");
 
     private AllowedDifferences() {}
