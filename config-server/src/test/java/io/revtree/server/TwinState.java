@@ -181,9 +181,13 @@ record TwinState(
         Set<String> nodes = changedNodes(twin, base, head);
         return proposal.getProposer().equals(RandomRules.CALLER)
                 || nodes.stream().allMatch(node -> rules.mayWrite(into, node))
-                || (nodes.stream().allMatch(rules::mayRead)
-                        && nodes.stream().anyMatch(rules::mayApprove)
-                        && approvesAPart(nodes, into, rules));
+                || (nodes.stream().anyMatch(rules::mayApprove) && approvesAReadablePart(nodes, into, rules));
+    }
+
+    private boolean approvesAReadablePart(Set<String> nodes, String into, RandomRules rules) {
+        Set<String> readable = new TreeSet<>(nodes);
+        readable.removeIf(node -> !rules.mayRead(node));
+        return (nodes.isEmpty() || !readable.isEmpty()) && approvesAPart(readable, into, rules);
     }
 
     /** Checks a new approval or comment, and the rejection of another's proposal. */
@@ -191,12 +195,12 @@ record TwinState(
         boolean isOwn = before.getProposer().equals(RandomRules.CALLER);
         boolean isRejected = before.getState() != after.getState() && after.getState() == Entry.State.REJECTED;
         boolean isApproved = after.getState() == Entry.State.OPEN
-                && !before.getApprovalsList().equals(after.getApprovalsList());
+                && !before.getApprovalsList().containsAll(after.getApprovalsList());
         assertThat(isApproved && isOwn).as("an approval by the proposer").isFalse();
         boolean isDecided = isApproved || (isRejected && !isOwn);
-        if (isDecided
-                || !comments.containsAll(
-                        twin.root().proposalRecords().comments().on(after))) {
+        boolean hasPlainComment = twin.root().proposalRecords().comments().on(after).stream()
+                .anyMatch(each -> !each.getIsShared() && !comments.contains(each));
+        if (isDecided || hasPlainComment) {
             Commit head = branches.get(before.getBranch());
             if (head == null || !branches.containsKey(before.getInto())) {
                 assertThat(isDecided)
@@ -212,9 +216,11 @@ record TwinState(
                     head.id());
             // A change that the target has got meanwhile is not the proposal's any more.
             nodes.retainAll(changed(twin.nodes(before.getInto()), twin.nodes(head.id())));
-            assertThat(nodes).as("the nodes of a reviewed proposal").allMatch(rules::mayRead);
+            assertThat(nodes)
+                    .as("the nodes of a discussed proposal")
+                    .allMatch(node -> !hasPlainComment || rules.mayRead(node));
 
-            assertThat(!isDecided || approvesAPart(nodes, before.getInto(), rules))
+            assertThat(!isDecided || approvesAReadablePart(nodes, before.getInto(), rules))
                     .as("the right to approve a part of %s", nodes)
                     .isTrue();
         }
