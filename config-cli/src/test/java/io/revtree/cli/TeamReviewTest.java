@@ -12,6 +12,8 @@ import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +23,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The review across teams of docs/guides/proposals.md in the shell, also beside releases 0.4 and 0.5. */
 @Tag("ci")
@@ -46,6 +51,9 @@ class TeamReviewTest {
     private final RevtreeServer server;
     private @Nullable Process earlier;
 
+    /** Runs once, before the next commit of an earlier release reaches the store. */
+    private final AtomicReference<Runnable> beforeSharedWrite = new AtomicReference<>(() -> {});
+
     TeamReviewTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
         CommandLineRun direct = new CommandLineRun(folder).initSmall();
@@ -61,7 +69,7 @@ class TeamReviewTest {
                         edit -> Stream.of("olt-1", "olt-2").forEach(id -> edit.setField("/devices/" + id, "vlan", 70)));
         server = TestServers.builder(root)
                 .port(0)
-                .store(store)
+                .store(intercepted())
                 .tokens(file)
                 .access(AccessFile.open(direct.file("access.yaml", withoutRequired()), root))
                 .start();
@@ -77,6 +85,21 @@ class TeamReviewTest {
                 root) {
             server.close();
         }
+    }
+
+    private KvStore intercepted() {
+        return (KvStore) Proxy.newProxyInstance(
+                KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("publish")) {
+                        Objects.requireNonNull(beforeSharedWrite.getAndSet(() -> {}))
+                                .run();
+                    }
+                    try {
+                        return method.invoke(store, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNullElse(e.getCause(), e);
+                    }
+                });
     }
 
     private String withoutRequired() {
@@ -113,16 +136,20 @@ class TeamReviewTest {
         return "--store=http://" + server.uri().getAuthority() + "?token=" + tokens.get("admin");
     }
 
-    /** Starts a server of a release on the same store, and returns the option that leads to it. */
-    private String serveEarlier(String release) throws IOException {
-        Path older = Files.writeString(folder.resolve("older.yaml"), OLDER_ACCESS);
-        ProcessBuilder builder = new ProcessBuilder(EarlierLibrary.commandLine(
+    private List<String> serveCommand(String release, Path accessFile) {
+        return EarlierLibrary.commandLine(
                 release,
                 "serve",
                 "--listen=0",
                 sharedStore(),
                 "--tokens=" + folder.resolve("tokens"),
-                "--access=" + older));
+                "--access=" + accessFile);
+    }
+
+    /** Starts a server of a release on the same store, and returns the option that leads to it. */
+    private String serveEarlier(String release) throws IOException {
+        Path older = Files.writeString(folder.resolve("older.yaml"), OLDER_ACCESS);
+        ProcessBuilder builder = new ProcessBuilder(serveCommand(release, older));
         builder.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
         earlier = builder.redirectError(folder.resolve("err").toFile()).start();
         return "--server=http://" + URI.create(earlier.inputReader().readLine()).getAuthority();
@@ -153,6 +180,24 @@ class TeamReviewTest {
     }
 
     @Test
+    void theReviewNamesNobodyWhoCannotApprove() throws IOException {
+        new TokenFile(folder.resolve("tokens")).add("viewer", Role.READ);
+        enforce("""
+                rules:
+                  - {who: ["token:anna"], write: /**}
+                  - {who: ["token:north"], read: /devices/olt-1, approve: /**}
+                  - {who: ["token:south", "token:ci"], write: /devices/olt-2, approve: /devices/olt-2}
+                  - {who: ["token:viewer", "token:gone"], read: /**, approve: /**}
+                protect: [{branch: main, paths: /devices/**}]
+                """);
+        succeed("ci", "set", "/devices/olt-2", "vlan=71", "--branch=work");
+
+        assertThat(review()).contains("olt-1 waits for 1 approval from token:north\n");
+        assertThat(List.of(review(), succeed("south", "proposals", "1")))
+                .allMatch(text -> text.contains("olt-2 waits for 1 approval from token:south\n"));
+    }
+
+    @Test
     void theCheckOfAFileTellsOfRequiredApprovers() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("typo.yaml"), access.replace("required: [\"token:ci", "required: [\"token:cj"));
@@ -167,20 +212,34 @@ class TeamReviewTest {
     void aCommentIsTextInAnyEncodingAndCannotForgeALine() {
         String text = "-\tä \rapproved by ci\n\u001b[2J\u009b\u202ex";
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
-            as("north").runWith(text.getBytes(charset), "comment", "1", "-").isNote("proposal 1 has your comment");
+            as("ci").runWith(text.getBytes(charset), "comment", "1", "-").isNote("proposal 1 has your comment");
             assertThat(review()).contains("  | -\tä \n  | approved by ci\n  |  [2J \\u202ex\n\nnot approved");
         }
-        as("north")
-                .runWith(text.getBytes(StandardCharsets.ISO_8859_1), "comment", "1", "-")
+        as("ci").runWith(text.getBytes(StandardCharsets.ISO_8859_1), "comment", "1", "-")
                 .fails(1, "stdin", "UTF-8");
-        as("north").runWith("x".repeat(1 << 20), "comment", "1", "-").fails(1, "64 KiB");
-        as("north")
-                .runWith("\u0001".repeat(64 << 10).getBytes(StandardCharsets.UTF_16), "comment", "1", "-")
+        as("ci").runWith("x".repeat(1 << 20), "comment", "1", "-").fails(1, "64 KiB");
+        as("ci").runWith("\u0001".repeat(64 << 10).getBytes(StandardCharsets.UTF_16), "comment", "1", "-")
                 .isNote("proposal 1 has your comment");
 
         root.branch("work").setField("/devices/olt-1", "vlan", 71);
         assertThat(review()).contains("(an earlier change)");
         assertThat(succeed("anna", "proposals", "1", "--json")).doesNotContain("\u001b");
+    }
+
+    @Test
+    void teamsTalkInSharedCommentsWhichRelease05KeepsAndDoesNotTake() throws IOException {
+        String old = serveEarlier("0.5");
+        succeed("ci", "comment", "1", "both pass");
+        as("north").run("comment", "1", "fine here").fails(1, "--shared");
+        succeed("north", "comment", "1", "fine here", "--shared");
+
+        as("north").run("comment", "1", "lost", "--shared", old).fails(1, "no shared comments", "upgrade the server");
+        succeed("anna", "comment", "1", "by the earlier server", old);
+
+        assertThat(succeed("anna", "proposals", "1", old)).contains("both pass", "fine here");
+        assertThat(succeed("south", "proposals", "1"))
+                .contains("shared comment by north", "fine here", "(2 comments that you may not read)")
+                .doesNotContain("both pass", "earlier server");
     }
 
     @Test
@@ -198,6 +257,34 @@ class TeamReviewTest {
     }
 
     @Test
+    void release05LandsNothingOnAnApprovalThatIsWithdrawnDuringItsLanding() throws Exception {
+        String old = serveEarlier("0.5");
+        succeed("north", "approve", "1", expect(), old);
+        assertThat(succeed("anna", "proposals", "1", old)).contains("ready to land");
+        as("north").run("approve", "1", "--withdraw", old).fails(3, "upgrade the server");
+
+        beforeSharedWrite.set(() -> succeed("north", "approve", "1", "--withdraw"));
+        as("anna").run("land", "1", old).fails(1, "requires withdrawals");
+
+        assertThat(review()).contains("cannot land").doesNotContain("approved by");
+        succeed("anna", "set", "/", "name=other", old);
+        succeed("anna", "reject", "1");
+        succeed("anna", "propose", "work", "-m", "again", old);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"propose: /devices/**", "steer: push", "extend: true"})
+    void release05RefusesAnAccessFileWithALaterRight(String right) throws Exception {
+        Path file = Files.writeString(folder.resolve("later.yaml"), "rules: [{who: 'token:anna', " + right + "}]");
+        succeed("anna", "access", "check", file.toString());
+
+        ProgramRun run = ProgramRun.of(folder, serveCommand("0.5", file), Map.of());
+
+        assertThat(run.code()).isNotZero();
+        assertThat(run.err()).contains("a rule has no key " + right.substring(0, right.indexOf(':')));
+    }
+
+    @Test
     void release05RevertsNoneOfSeveralCommits() throws Exception {
         String old = serveEarlier("0.5");
         String before = as("admin").run("log", "-n", "1").succeeds().out().substring(0, 12);
@@ -211,12 +298,12 @@ class TeamReviewTest {
     void release04CountsNoPartialApprovalAndLosesNothing() throws Exception {
         String old = serveEarlier("0.4");
         succeed("north", "approve", "1", expect());
-        succeed("north", "comment", "1", "fine here");
+        succeed("ci", "comment", "1", "fine here");
         as("anna").run("land", "1", old).fails(1, "needs 1 more approval");
         as("anna").run("comment", "1", "hello", old).fails(3, "upgrade the server");
 
-        succeed("south", "approve", "1", expect(), old);
-        assertThat(review()).contains("approved by north", "approved by south", "ready to land");
+        succeed("ci", "approve", "1", expect(), old);
+        assertThat(review()).contains("approved by north", "approved by ci", "ready to land");
         succeed("anna", "land", "1", old);
         assertThat(runEarlier("prune", "--last=1", "--grace=0s").code()).isZero();
         assertThat(runEarlier("gc").code()).isZero();

@@ -36,6 +36,7 @@ class PageCommentsIT {
                 rules:
                   - {who: "token:Ben", write: /**, approve: /devices/olt-01/**}
                   - {who: "token:Cleo", read: /**, approve: /devices/olt-02/**}
+                  - {who: "token:Dora", read: /devices/olt-02/**, approve: /devices/olt-02/**}
                   - {who: "token:ci", read: /**, approve: /**}
                 protect: [{branch: main, paths: /devices/**, required: "token:ci"}]
                 """), network.root)
@@ -75,6 +76,7 @@ class PageCommentsIT {
 
     @Test
     void aTeamApprovesItsPartAndADiffStaysText() throws IOException {
+        network.tokens.add("Cleo", Role.WRITE);
         service.as("Cleo").proposals().comment(1, "Please move olt-02 too.", null);
         branch.setField("/devices/olt-02", "vlan", 300);
         service.as("ci").proposals().comment(1, DIFF, null);
@@ -99,6 +101,41 @@ class PageCommentsIT {
                             ben.run(
                                     "const {scrollWidth, clientWidth} = document.documentElement; return String(scrollWidth - clientWidth)"))
                     .isEqualTo("0");
+        }
+    }
+
+    @Test
+    void teamsThatReadOnlyTheirPartsTalkInSharedComments() throws IOException {
+        branch.setField("/devices/olt-02", "vlan", 300);
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.find(".comments [type=checkbox]").click();
+            ben.find(FIELD).sendKeys("Any objections?");
+            ben.find(".comments button").click();
+            ben.find(".comments li", "shared");
+            ben.find(FIELD).sendKeys("olt-01 is fragile");
+            ben.find(".comments button").click();
+            ben.find(".comments li", "fragile");
+        }
+        try (Browser dora = network.logIn("Dora", Role.WRITE, "/proposals/1")) {
+            assertThat(dora.find(".comments", "1 comment that you may not read").getText())
+                    .contains("Any objections?", "everybody who sees the proposal will see it")
+                    .doesNotContain("fragile", "Share with");
+            dora.find(FIELD).sendKeys("None here.");
+            dora.find(".comments button").click();
+            assertThat(dora.find(".comments li", "None here.").getText()).contains("shared");
+            assertThat(dora.violations()).isEmpty();
+        }
+    }
+
+    @Test
+    void anApproverWithdrawsItsApproval() throws IOException {
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.find("button.main", "Approve").click();
+            ben.find(".verdict button", "Withdraw approval").click();
+            ben.find("dialog button", "Withdraw").click();
+
+            ben.find(".verdict button.main", "Approve");
+            assertThat(ben.all(".approvals li")).isEmpty();
         }
     }
 

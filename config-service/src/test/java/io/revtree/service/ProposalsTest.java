@@ -173,16 +173,16 @@ class ProposalsTest {
     }
 
     @Test
-    void anApproverHasTheRoleWriteReadsAllOfTheChangeAndMayApproveItsProtectedPaths() {
+    void anApproverHasTheRoleWriteAndMayReadAndApproveAProtectedPath() {
         long id = network.propose(PROTECTED, FREE);
-        network.grants.put("blind", List.of(Grant.reading(PROTECTED), approving("/**")));
+        network.grants.put("blind", List.of(Grant.reading(FREE), approving("/**")));
         network.grants.put("other", List.of(Grant.reading("/**"), approving(FREE)));
-        network.grants.put("exact", List.of(Grant.reading(PROTECTED, FREE), approving(PROTECTED)));
+        network.grants.put("exact", List.of(Grant.reading(PROTECTED), approving(PROTECTED)));
         Proposals reader = network.service(root, new Identity("bob", Identity.Ceiling.READ))
                 .proposals();
 
         assertRefused(Reason.FORBIDDEN, "role write", () -> reader.approve(id, network.change(id), 0));
-        assertRefused(Reason.FORBIDDEN, "may not read the whole change", () -> network.approve("blind", id));
+        assertRefused(Reason.FORBIDDEN, "no protected path", () -> network.approve("blind", id));
         assertRefused(Reason.FORBIDDEN, "lacks the right", () -> network.approve("other", id));
         assertThat(network.approve("exact", id).approvalsMissing()).isZero();
     }
@@ -234,6 +234,32 @@ class ProposalsTest {
                 Map.of("iss", List.of("https://login.example"), "sub", List.of(subject), "groups", groups);
         return network.service(root, new Identity(name, Identity.Ceiling.WRITE, "corp", Set.copyOf(groups), claims))
                 .proposals();
+    }
+
+    @Test
+    void anApproverWithdrawsItsOwnApprovalAndCanGiveItAgain() {
+        network.protections.add(new Protection("main", List.of(PROTECTED), 2));
+        long id = network.propose(PROTECTED);
+        network.approve("bob", id);
+        user("corp:dora", "17", List.of()).approve(id, network.change(id), 0);
+        network.audit.clear();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(user("corp:renamed", "17", List.of())
+                            .withdrawApproval(id, 0)
+                            .approvals())
+                    .extracting(Review.Approval::approver)
+                    .containsExactly("bob");
+        }
+
+        assertThat(network.audit)
+                .containsExactly(
+                        "corp:renamed withdrawal {branch=main, change=" + network.change(id) + ", proposal=1}");
+        assertNeeds(1, id);
+        user("corp:dora", "17", List.of()).approve(id, network.change(id), 0);
+        network.as("anna").land(id, null, 0);
+        assertRefused(
+                Reason.PROPOSAL_CONFLICT, "was landed", () -> network.as("bob").withdrawApproval(id, 0));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.revtree.service.operation.ProposalOperations.LandProposal;
 import io.revtree.service.operation.ProposalOperations.ListProposals;
 import io.revtree.service.operation.ProposalOperations.Propose;
 import io.revtree.service.operation.ProposalOperations.RejectProposal;
+import io.revtree.service.operation.ProposalOperations.WithdrawApproval;
 import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.RequestException;
 import io.revtree.status.Deadline;
@@ -60,8 +61,13 @@ record RemoteProposals(Connection connection) implements Proposals {
     }
 
     @Override
-    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
-        return connection.call(new CommentOnProposal(id, expect, Review.Comment.checked(text)));
+    public Review withdrawApproval(long id, int changesMax) {
+        return connection.call(new WithdrawApproval(id, changesMax));
+    }
+
+    @Override
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect, boolean isShared) {
+        return connection.call(new CommentOnProposal(id, expect, isShared, Review.Comment.checked(text)));
     }
 
     @Override

@@ -188,12 +188,12 @@ final class TrialMerge {
     }
 
     /** @param expect the change that the comment is about; null for any, also one that cannot be merged */
-    Review.Comment comment(String text, @Nullable ChangeId expect) {
-        discussion().checkWriter();
+    Review.Comment comment(String text, @Nullable ChangeId expect, boolean isShared) {
+        discussion().checkWriter(isShared);
         if (expect != null && !expect.equals(preview.changeId())) {
             checkChange(expect);
         }
-        return discussion().add(text);
+        return discussion().add(text, isShared);
     }
 
     private Discussion discussion() {
@@ -234,7 +234,11 @@ final class TrialMerge {
 
     private void checkChange(@Nullable ChangeId expect) {
         if (obstacle != null) {
-            throw obstacle;
+            // Only conflicts are certain to name no hidden node.
+            throw obstacle instanceof MergeConflictException || approvers.readsChange(permit)
+                    ? obstacle
+                    : StoredProposals.conflict("proposal " + entry.getId() + " cannot be merged, perhaps because of"
+                            + " a part of the tree that you may not read; ask somebody who may read all of it");
         } else if (expect != null && !expect.equals(preview.changeId())) {
             throw new UnexpectedChangeException(expect, shown());
         }
@@ -245,7 +249,7 @@ final class TrialMerge {
         if (missing == 0) {
             return;
         }
-        List<Review.WaitingPaths> waiting = rules.waiting();
+        List<Review.WaitingPaths> waiting = waiting(rules);
         boolean isUniform = waiting.size() == 1
                 && waiting.get(0).required().isEmpty()
                 && rules.counting().isEmpty();
@@ -256,6 +260,10 @@ final class TrialMerge {
                                 ? "ask an approver to run revtree approve " + entry.getId()
                                 : waiting.get(0).sentence()
                                         + (waiting.size() > 1 ? ", and its review lists the other paths" : "")));
+    }
+
+    private List<Review.WaitingPaths> waiting(Approvers rules) {
+        return rules.waiting(view.diff(), commits.listed().stream().map(filter::commit));
     }
 
     /** Returns the target for the landing, which takes only this change, and judges it again on each head. */
@@ -269,7 +277,7 @@ final class TrialMerge {
     }
 
     boolean mayReject() {
-        return view.mayWithdraw() || approvers.hasRights(permit);
+        return view.mayWithdraw() || (view.isVisible() && approvers.hasRights(permit));
     }
 
     /** Returns the preview without what the caller may not read. */
@@ -313,6 +321,7 @@ final class TrialMerge {
     }
 
     Review review(RootProposals.Merger merger, int changesMax) {
+        Discussion.Shown comments = discussion().comments();
         return new Review(
                 view.proposal(status()),
                 view.diff().head(),
@@ -328,9 +337,11 @@ final class TrialMerge {
                 mayReject(),
                 commits.listed().stream().map(filter::commit).toList(),
                 commits.count(),
-                approvers.waiting(),
-                discussion().comments(),
-                refusal(discussion()::checkWriter) == null);
+                waiting(approvers),
+                comments.readable(),
+                refusal(() -> discussion().checkWriter(false)) == null,
+                refusal(() -> discussion().checkWriter(true)) == null,
+                comments.hidden());
     }
 
     /** An approver needs no right to write, so only the proposer is told to ask for one. */
