@@ -118,6 +118,14 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
                         matches(grant.read(), node) || matches(grant.write(), node) || matches(grant.propose(), node));
     }
 
+    boolean mayPropose(String branch, String node) {
+        return mayWrite(branch, node) || ofCaller.stream().anyMatch(grant -> matches(grant.propose(), node));
+    }
+
+    boolean mayExtend() {
+        return ofCaller.stream().anyMatch(Grant::extend);
+    }
+
     boolean maySteer(String reconciler) {
         return ofCaller.stream().anyMatch(grant -> grant.steer().contains(reconciler));
     }

@@ -4,12 +4,16 @@ import static io.revtree.server.EstateTree.above;
 import static io.revtree.server.EstateTree.last;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.service.request.AdviceCode;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -116,6 +120,7 @@ final class RequestDraw {
             case "seenAbove" -> json(EstateTree.joined(aboveNode, edited()));
             case "newChild" -> json(EstateTree.keyOnly(sibling()));
             case "edits" -> edits();
+            case "extension" -> extension();
             case "move" -> "{\"edits\": [%s]}".formatted(edit("move", node, "to", quoted(pick(sibling(), cousin()))));
             case "replace" ->
                 "{\"edits\": [%s]}".formatted(edit("replace", container(), "value", filled("[$deep]|[]")));
@@ -261,6 +266,38 @@ final class RequestDraw {
                 "{\"path\": %s, \"exists\": %s}".formatted(quoted(variable("place")), random.nextBoolean()));
         String base = filled("|, \"base\": \"$base\"");
         return "{\"edits\": [%s%s], \"require\": [%s]%s}".formatted(first, second, condition, base);
+    }
+
+    /** Returns the stored schema with a further field, and some edits of the head. */
+    private String extension() {
+        FileDescriptorSet.Builder files = twin.root().head().schema().files().toBuilder();
+        DescriptorProto.Builder type = RandomRules.pick(
+                random,
+                files.getFileBuilderList().stream()
+                        .filter(file -> file.getPackage().equals("estate"))
+                        .flatMap(file -> file.getMessageTypeBuilderList().stream())
+                        .toList());
+        String name = "extra" + type.getFieldCount();
+        type.addFieldBuilder()
+                .setName(name)
+                .setNumber(100 + type.getFieldCount())
+                .setType(FieldDescriptorProto.Type.TYPE_STRING)
+                .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL)
+                .setProto3Optional(true)
+                .setOneofIndex(type.getOneofDeclCount());
+        type.addOneofDeclBuilder().setName("_" + name);
+        return "{\"files\": \"%s\", \"base\": \"%s\", \"edits\": [%s]}"
+                .formatted(
+                        Base64.getEncoder().encodeToString(files.build().toByteArray()),
+                        twin.name(twin.firstParents("main").get(0)),
+                        pick(
+                                "",
+                                edit("put", node, "value", variable("own")),
+                                edit("patch", node, "value", variable("patch")),
+                                edit("add", container(), "value", variable("newChild")),
+                                edit("replace", container(), "value", filled("[$deep]|[]")),
+                                edit("move", node, "to", quoted(sibling())),
+                                edit("remove", node, "depth", "\"all\"")));
     }
 
     private static String edit(String op, String path, String member, String value) {

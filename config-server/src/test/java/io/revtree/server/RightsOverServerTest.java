@@ -100,10 +100,10 @@ class RightsOverServerTest {
         assertThat(read("/v1/rights?path=/devices&child=olt-01&child=olt-02&child=absent"))
                 .isEqualTo(JsonParser.parseString(
                         "{branch: main, may_write_branch: true, may_manage_branch: false, may_tag: true,"
-                                + " rights: {read: below, write: below, " + others
-                                + ", children: {olt-01: {read: all, write: all, " + others
-                                + ", olt-02: {read: none, write: none, " + others
-                                + ", absent: {read: none, write: none, " + others + "}}"));
+                                + " rights: {read: below, write: below, propose: below, " + others
+                                + ", children: {olt-01: {read: all, write: all, propose: all, " + others
+                                + ", olt-02: {read: none, write: none, propose: none, " + others
+                                + ", absent: {read: none, write: none, propose: none, " + others + "}}"));
         assertThat(read("/v1/rights?branch=new").get("may_manage_branch").getAsBoolean())
                 .isTrue();
         assertThat(asAnna("GET", "/v1/rights?path=/devices" + "&child=a".repeat(201))

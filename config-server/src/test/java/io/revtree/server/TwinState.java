@@ -125,7 +125,14 @@ record TwinState(
                     .filter(node -> owner != null || !rules.isProtected(branch, node))
                     .toList());
         }
-        assertThat(nodes).as("the changed nodes of " + branch).allMatch(node -> rules.mayWrite(target, node));
+        assertThat(nodes)
+                .as("the changed nodes of " + branch)
+                .allMatch(node -> from == null ? rules.mayPropose(target, node) : rules.mayWrite(target, node));
+        if (!rules.mayExtend() && (to.parents().size() == 1 || branch.equals("main"))) {
+            assertThat(twin.root().diff(start.toString(), to.id().toString()).schemaChanges())
+                    .as("the changes of the schema of " + branch)
+                    .isEmpty();
+        }
         if (twin.inherits && branch.equals("main") && !request.names("rollback")) {
             Map<String, Message> was = twin.nodes(start);
             Map<String, Message> now = twin.nodes(to.id());

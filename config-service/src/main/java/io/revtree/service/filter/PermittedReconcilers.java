@@ -9,7 +9,6 @@ import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
 import io.revtree.Region;
 import io.revtree.service.access.Permit;
-import io.revtree.service.request.RequestException;
 import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
@@ -18,7 +17,6 @@ import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,8 +156,7 @@ public final class PermittedReconcilers implements Reconcilers {
         if (!permit.isByRules()) {
             permit.requireAdmin(verb + " " + name);
         } else if (!permit.maySteer(name)) {
-            throw RequestException.forbidden(permit.caller().name() + " may not " + verb + " " + name + "; "
-                    + Objects.requireNonNullElse(permit.warning(), "ask an admin for the right steer"));
+            throw permit.refusal(verb + " " + name, "steer");
         }
     }
 
