@@ -46,7 +46,8 @@ class TeamsGuideTest {
                 .lines()
                 .map(PROMPT::matcher)
                 .filter(Matcher::matches)
-                .map(line -> (line.group(2).contains("import mtu.csv") ? applied : "") + asScript(line.group(1), line.group(2)))
+                .map(line -> (line.group(2).contains("import mtu.csv") ? applied : "")
+                        + asScript(line.group(1), line.group(2)))
                 .collect(Collectors.joining("\n"));
 
         ProgramRun run = new AnsibleProject(folder).run(READER + setUp + applied + week);
@@ -59,14 +60,16 @@ class TeamsGuideTest {
     }
 
     private static String asScript(String caller, String command) {
-        String line = command.replaceFirst("^revtree (approve \\d+)$", "$1") + " 2>&1";
+        String line = command.replaceFirst("^revtree (approve \\d+)$", "$1")
+                        .replaceFirst("revert [0-9a-f]{12}", "revert main")
+                + " 2>&1";
         return "export REVTREE_TOKEN=$(cat %s.token)\n".formatted(caller)
                 + (command.equals("revtree rollout north") ? "await 'revtree rollout north | grep HALT'\n" : "")
                 + (REFUSED.contains(command) ? "if " + line + "; then exit 1; fi" : line);
     }
 
     private static String withoutIds(String text) {
-        return text.replaceAll("\\b[0-9a-f]{12}\\b", "<id>").replaceAll("\\S+T\\S+Z", "<time>");
+        return text.replaceAll("\\b[0-9a-f]{12}\\b", "<id>").replaceAll("(?m)\\t$", "");
     }
 
     private static String blocks(String language) throws IOException {
