@@ -332,7 +332,7 @@ class ProposalsTest {
     }
 
     @Test
-    void onlyAnAdminLandsAChangeOfTheSchema() {
+    void onlyAnAdminLandsAChangeOfTheRules() {
         root.branch("work", "main");
         Schema ruled = Schema.builder(Network.getDefaultInstance())
                 .unique("access.Device.vlan")
@@ -342,7 +342,7 @@ class ProposalsTest {
 
         assertRefused(
                 Reason.FORBIDDEN,
-                "only admins may change the schema",
+                "anna may not change the schema",
                 () -> network.as("anna").land(id, null, 0));
         assertThat(network.as("admin").land(id, null, 0).kind()).isEqualTo(Outcome.Kind.COMMITTED);
     }

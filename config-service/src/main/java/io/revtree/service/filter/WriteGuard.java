@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param branch the branch whose rights and protections hold
  * @param passage the way past protections
  * @param written the branch that gets the commits; another one only if it belongs to a proposal
- * @param proposes whether the commit only opens a proposal, for which the right {@code propose} suffices. Amending one needs {@code write},
+ * @param isProposal whether the commit only opens a proposal, for which the right {@code propose} suffices. Amending one needs {@code write},
  *     so that a caller with less cannot exchange the change between another's review and landing
  */
-public record WriteGuard(Permit permit, String branch, Passage passage, String written, boolean proposes)
+public record WriteGuard(Permit permit, String branch, Passage passage, String written, boolean isProposal)
         implements CommitGuard {
     private static final String HIDDEN = "a part of the tree that it may not read";
 
@@ -29,7 +29,7 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
 
     /** Returns the nodes that the commits may change. */
     public Region granted() {
-        return proposes ? permit.proposable(branch) : permit.writable(branch);
+        return isProposal ? permit.proposable(branch) : permit.writable(branch);
     }
 
     /**
@@ -82,7 +82,7 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
                             ? "ask somebody who has it to land the proposal"
                             : "reject the proposal, and propose the new change"));
         }
-        return permit.refusal(action, proposes ? "propose or write" : "write");
+        return permit.refusal(action, isProposal ? "propose or write" : "write");
     }
 
     /** Refuses a change after which a rollback would change a protected node beyond what was reviewed. No approval lifts that. */

@@ -111,7 +111,7 @@ final class ApprovalTally {
         long lookups = 0;
         int hidden = 0;
         for (Lack lack : lacks.values()) {
-            boolean isShown = readsChange || lack.place.isOwn()
+            boolean isShown = (readsChange || lack.place.isOwn())
                     ? lack.place.isIn(caller.readable())
                     : lack.place.isReadableIn(caller.readable());
             if (!isShown) {
