@@ -113,7 +113,38 @@ class ExtendRightTest {
 
         assertThat(teams.refusal("south", "propose --anew " + south))
                 .contains("community has got another type or secret mark");
-        assertThat(teams.run("south", "proposals")).contains("blocked");
+        assertThat(teams.run("south", "proposals " + south))
+                .contains("another type or secret mark")
+                .doesNotContain("--anew");
+    }
+
+    @Test
+    void aProposalKeepsItsAuthorAndPointsToItsComments() {
+        String id = teams.run("north", importing("n1", "zone: a") + " --propose");
+        teams.run("north2", "comment " + id + " 'not before Friday'");
+        teams.run("north", importing("n2", "workers: 1"));
+
+        assertThat(teams.refusal("north2", "propose --anew " + id)).contains("only north may");
+        assertThat(teams.run("north2", "proposals " + teams.run("north", "propose --anew " + id)))
+                .contains("replaces proposal " + id + ", which has 1 comment");
+    }
+
+    @Test
+    void aChangeOfAnotherAuthorIsNotProposedAnew() {
+        String id = teams.run("north", importing("n1", "zone: a") + " --propose");
+        teams.run("north2", "set /hosts/n1 zone=b --branch proposals/" + id);
+        teams.run("north", importing("n2", "workers: 1"));
+
+        assertThat(teams.refusal("north", "propose --anew " + id)).contains("commits of others");
+    }
+
+    @Test
+    void aProposerWhoCannotLandLearnsTheRemedy() {
+        teams.shell.revtree.file("all.yaml", "zone: a\n");
+        String id = teams.run("north", "import all.yaml /groups/all --extend --propose");
+        teams.run("north", importing("n2", "workers: 1"));
+
+        assertThat(teams.run("north", "proposals " + id)).contains("revtree propose --anew " + id);
     }
 
     @Test

@@ -7,6 +7,9 @@ import static io.revtree.service.notify.EventKind.PROPOSAL;
 import static io.revtree.service.notify.EventKind.ROLLBACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
@@ -20,6 +23,7 @@ import io.revtree.service.Proposals;
 import io.revtree.service.notify.EventKind;
 import io.revtree.service.notify.EventReceiver;
 import io.revtree.service.notify.Notifier;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.root.RootService;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
@@ -204,6 +208,37 @@ class NotifierTest {
             }
             pass(2);
             assertThat(ops.lines("title", "count", "schema_changes")).endsWith("rules 0 1");
+        });
+    }
+
+    @Test
+    void aNewOptionalFieldConcernsOnlyThePathsThatGetAValue() throws InterruptedException {
+        run(() -> {
+            serve(store, new EventReceiver("ops", Set.of(COMMIT), root.head().region(List.of("/devices/d1/**")), ops));
+            FileDescriptorSet.Builder files = root.head().schema().files().toBuilder();
+            DescriptorProto.Builder device = files.getFileBuilderList().stream()
+                    .flatMap(file -> file.getMessageTypeBuilderList().stream())
+                    .filter(type -> type.getName().equals("Device"))
+                    .findFirst()
+                    .orElseThrow();
+            device.addFieldBuilder()
+                    .setName("zone")
+                    .setNumber(900)
+                    .setType(FieldDescriptorProto.Type.TYPE_STRING)
+                    .setProto3Optional(true)
+                    .setOneofIndex(device.getOneofDeclCount());
+            device.addOneofDeclBuilder().setName("_zone");
+            try (ConfigRoot other = ConfigRoot.builder(
+                            store,
+                            SchemaWrite.builder(root.head().schema(), files.build(), null)
+                                    .build())
+                    .load()) {
+                other.upgradeSchema("zone");
+                other.remove("/devices/d1");
+            }
+            pass(2);
+
+            assertThat(ops.lines("paths", "schema_changes")).containsExactly("[/devices/d1] 0");
         });
     }
 

@@ -113,7 +113,8 @@ class PageRightsIT {
                         false))));
 
         try (Browser pia = network.logIn("pia", Role.WRITE, "/tree" + OTHER)) {
-            assertThat(texts(pia, CONTROLS)).containsExactly("Compare");
+            pia.find("main h1", "olt-02");
+            assertThat(texts(pia, CONTROLS)).doesNotContain("Edit", "Remove");
             assertThat(pia.find(".top").getText()).doesNotContain("read only");
             pia.go("/tree" + OWN);
             pia.find("main .protected", "Changes here need a review");

@@ -2,6 +2,7 @@ package io.revtree.cli.proposal;
 
 import io.revtree.cli.advice.AdviceLines;
 import io.revtree.cli.command.KeyFileOption;
+import io.revtree.cli.command.ServerAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.DeadlineOptions;
 import io.revtree.cli.format.ProposalLines;
@@ -88,8 +89,10 @@ public final class ProposeCommand extends ProposalCommand {
         }
         try (TreeConnection tree = openToCommit(author(), key, false)) {
             Review review = review(tree, id, 0);
+            String caller =
+                    address() instanceof ServerAddress server ? server.caller().name() : author().name(terminal());
             refusals(tree, out, review.proposal()).run(() -> {
-                Outcome outcome = RenewedProposal.of(tree.service(), review);
+                Outcome outcome = RenewedProposal.of(tree.service(), review, caller);
                 Proposal opened = outcome.proposal();
                 new AdviceLines(terminal(), this::nextCommand).print(outcome.advice());
                 if (opened == null) {

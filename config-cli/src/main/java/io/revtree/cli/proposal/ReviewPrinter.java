@@ -62,7 +62,12 @@ record ReviewPrinter(TreeConnection tree, Output out) {
 
     private void printHeading(Review review) {
         Proposal proposal = review.proposal();
-        out.line(out.style().heading(("proposal " + proposal.id() + ": " + Text.plain(proposal.title())).strip()));
+        out.line(out.style()
+                .heading(("proposal " + proposal.id()
+                                + (proposal.title().isEmpty() && review.hasHidden()
+                                        ? ", whose title is hidden because you may read only a part"
+                                        : ": " + Text.plain(proposal.title())))
+                        .strip()));
         line("proposed by " + proposal.proposer() + " " + out.style().moment(proposal.time()));
         line("merges " + proposal.branch() + commit(" at ", review.head()) + " into " + proposal.into()
                 + commit(", merge base ", review.mergeBase()));

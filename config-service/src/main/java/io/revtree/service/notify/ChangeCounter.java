@@ -29,8 +29,10 @@ final class ChangeCounter {
         try {
             ConfigDiff diff = root.diff(from, to);
             int schemaChanges = diff.schemaChanges().size();
+            // New optional fields change nothing for the nodes that do not set them.
+            boolean concernsAll = schemaChanges > 0 && Bridge.CORE.extension(Bridge.CORE.asChange(diff)) == null;
             ChangeCounter counter = new ChangeCounter();
-            if (region == Region.ALL || schemaChanges > 0 || diff.firstChange(region, Region.NONE) != null) {
+            if (region == Region.ALL || concernsAll || diff.firstChange(region, Region.NONE) != null) {
                 counter.addTo(event, diff.within(region)::forEach);
             } else if (Bridge.CORE.inherits(diff) && diff.effective().firstChange(region, Region.NONE) != null) {
                 ConfigSnapshot state = root.at(to);

@@ -146,7 +146,8 @@ final class Approvers {
 
     private @Nullable String judge(Approval approval) {
         if (!ChangeId.parse(ProposalRecords.changeOf(approval)).equals(id)) {
-            return "the change was altered after " + approval.getApprover() + " approved it";
+            return "the change was altered after " + approval.getApprover()
+                    + " approved it, by a commit to the proposal or to a node that it reaches";
         } else if (!approval.getInputs().isEmpty() && !hasSameInputs(approval)) {
             return "the values that " + approval.getApprover() + " tested it with have changed; repeat the check";
         }

@@ -27,6 +27,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
+import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,21 +73,38 @@ public final class RenewedProposal {
     /**
      * Proposes the change of an open proposal anew, and rejects the old one. The new one needs its own approvals.
      *
+     * @param caller the name of the caller, who must be the only author; any other could then approve their own change
      * @return the outcome with the new proposal; without one if the target has all of the change
      */
-    public static Outcome of(TreeService tree, Review review) {
+    public static Outcome of(TreeService tree, Review review, String caller) {
         Proposal old = review.proposal();
         CommitId base = review.mergeBase();
         CommitId head = review.head();
         if (old.state() != Proposal.State.OPEN || base == null || head == null) {
             throw RequestException.unfit(
                     "proposal " + old.id() + " has ended or lost its branch; repeat the command that made it");
-        } else if (review.hasHidden() || !review.mayReject()) {
-            throw RequestException.forbidden("proposing anew needs the right to read all of proposal " + old.id()
-                    + " and to reject it; ask its proposer");
+        } else if (!caller.equals(old.proposer())) {
+            throw RequestException.forbidden("only " + old.proposer() + " may propose proposal " + old.id()
+                    + " anew, so that it stays their change");
+        } else if (review.hasHidden()
+                || review.commitCount() > review.commits().size()
+                || review.commits().stream().anyMatch(commit -> !commit.author().equals(caller))) {
+            throw RequestException.forbidden("proposal " + old.id()
+                    + " has hidden parts or commits of others; reject it, and let them make the change again");
         }
         Outcome outcome = new RenewedProposal(tree, old, base, head).propose();
         Proposal opened = outcome.proposal();
+        int comments = review.comments().size() + review.hiddenComments();
+        if (opened != null && opened.id() != old.id() && comments > 0) {
+            tree.proposals()
+                    .comment(
+                            opened.id(),
+                            "This replaces proposal " + old.id() + ", which has "
+                                    + Text.count(comments, "comment", "comments")
+                                    + ". Read that first: revtree proposals " + old.id(),
+                            null,
+                            true);
+        }
         if (opened == null || opened.id() != old.id()) {
             tree.proposals()
                     .reject(

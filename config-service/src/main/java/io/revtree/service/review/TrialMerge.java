@@ -135,12 +135,7 @@ final class TrialMerge {
             if (!OF_PROPOSAL.contains(RequestException.kindOf(e))) {
                 throw e;
             }
-            return e instanceof SchemaMismatchException
-                            && Bridge.CORE.extension(view.diff().forRights(root)) != null
-                    ? StoredProposals.conflict("the schema of branch '" + entry.getInto()
-                            + "' has changed, so the new fields of proposal " + entry.getId()
-                            + " need other numbers; its proposer can run revtree propose --anew " + entry.getId())
-                    : e;
+            return e instanceof SchemaMismatchException mismatch ? withRemedy(mismatch, head) : e;
         }
         CommitGuard.Change own =
                 Objects.requireNonNullElseGet(seen.get(), () -> view.diff().forRights(root));
@@ -148,6 +143,25 @@ final class TrialMerge {
                 ? null
                 : StoredProposals.conflict("branch '" + entry.getInto() + "' has all changes of branch '"
                         + entry.getBranch() + "' already; reject the proposal");
+    }
+
+    /** Returns the obstacle of a proposal whose schema does not merge. An extension can be proposed anew, unless its names are taken. */
+    private ConfigException withRemedy(SchemaMismatchException mismatch, CommitId head) {
+        CommitId base = view.diff().base();
+        if (base == null || Bridge.CORE.extension(view.diff().forRights(root)) == null) {
+            return mismatch;
+        }
+        try {
+            var unused = Bridge.renumbered(
+                    root.at(base.toString()).schema(),
+                    root.at(head.toString()).schema(),
+                    root.at(entry.getInto()).schema());
+        } catch (SchemaMismatchException taken) {
+            return taken;
+        }
+        return StoredProposals.conflict("the schema of branch '" + entry.getInto()
+                + "' has changed, so the new fields of proposal " + entry.getId()
+                + " need other numbers; its proposer can run revtree propose --anew " + entry.getId());
     }
 
     /** Returns the target for the merge. A secret that gets the present key has the same change id for all callers. */
@@ -347,7 +361,7 @@ final class TrialMerge {
     /** An approver needs no right to write, so only the proposer is told to ask for one. */
     private @Nullable String whyNotLand() {
         String refusal = refusal(() -> checkLanding(null));
-        if (refusal == null || Approvers.isProposer(permit.caller(), entry)) {
+        if (refusal == null || (obstacle == null && Approvers.isProposer(permit.caller(), entry))) {
             return refusal;
         }
         return switch (status()) {

@@ -8,8 +8,7 @@ import {secretChange, withoutSealed} from '../data/sealed.js';
 import {distinct, isBlock, number} from '../data/texts.js';
 import * as places from '../client/places.js';
 import {stateAt} from '../client/states.js';
-import {commitLink, text} from '../widgets/values.js';
-import {landingMark} from '../workflows/byline.js';
+import {text} from '../widgets/values.js';
 import {pairOf, WEAKENS} from './changes.js';
 
 /** Greatest number of changes in the summary of a commit. */
@@ -102,37 +101,14 @@ export function summary({changes, schema_changes: schema = []}) {
 }
 
 /**
- * Shows the commits of a node with the values that they changed.
- * @param {string} path
- * @param {import('../layers/history.js').NodeHistory} history
+ * Shows the first values that one commit changed in a node.
+ * @param {Pair | null | undefined} pair
  */
-export function steps(path, {commits, pairs, inherited, hasMore, effective}) {
-  /** @param {Commit} commit */
-  const entry = (commit) => {
-    const pair = pairs.get(commit.id);
-    const changed = [...(pair?.differences() ?? [])];
-    return html`<li>
-      ${commitLink(commit)}
-      <span class="do"
-        >${inherited.has(commit.id) ? html`<span class="note">inherited</span>` : nothing} ${landingMark(commit)}
-        <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${places.revision(commit.id)}"
-          >View this state</a
-        >
-      </span>
-      ${
-        changed.length
-          ? html`<ul class="steps">
-              ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, pair?.after)}</li>`)}${changed.length > STEPS ? html`<li>and ${number(changed.length - STEPS)} more</li>` : nothing}
-            </ul>`
-          : nothing
-      }
-    </li>`;
-  };
-  return html`<div class="panel">
-      <ol class="log">
-        ${commits.map(entry)}
-      </ol>
-      ${commits.length ? nothing : html`<p class="empty">No commit has changed this.</p>`}
-    </div>
-    ${hasMore ? html`<p class="pager"><a href=${places.link('/log', {path, effective})}>The whole history</a></p>` : nothing}`;
+export function steps(pair) {
+  const changed = [...(pair?.differences() ?? [])];
+  return changed.length
+    ? html`<ul class="steps">
+        ${changed.slice(0, STEPS).map((one) => html`<li>${step(one, pair?.after)}</li>`)}${changed.length > STEPS ? html`<li>and ${number(changed.length - STEPS)} more</li>` : nothing}
+      </ul>`
+    : nothing;
 }

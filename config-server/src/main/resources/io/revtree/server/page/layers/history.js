@@ -1,6 +1,10 @@
 // The newest commits of a node. Those of an heir include the commits that changed its inherited values.
+import {html, nothing} from '../lit/lit-html.js';
 import {asProblem, get} from '../client/api.js';
-import {pairsOf} from '../changes/steps.js';
+import * as places from '../client/places.js';
+import {commitLink} from '../widgets/values.js';
+import {pairsOf, steps} from '../changes/steps.js';
+import {landingMark} from '../workflows/byline.js';
 
 /**
  * @typedef {object} NodeHistory
@@ -39,4 +43,31 @@ export async function historyOf({place, at, head}, own, limit, {refusal}) {
     hasMore: !!(own.next || all?.next) || byId.size > limit,
     effective: all ? 'true' : '',
   };
+}
+
+/**
+ * Shows the commits of a node with the values that they changed.
+ * @param {string} path
+ * @param {NodeHistory} history
+ */
+export function historyPanel(path, {commits, pairs, inherited, hasMore, effective}) {
+  /** @param {Commit} commit */
+  const entry = (commit) =>
+    html`<li>
+      ${commitLink(commit)}
+      <span class="do"
+        >${inherited.has(commit.id) ? html`<span class="note">inherited</span>` : nothing} ${landingMark(commit)}
+        <a class="then" href=${places.href(path, commit.id)} aria-label="View this state: ${places.revision(commit.id)}"
+          >View this state</a
+        >
+      </span>
+      ${steps(pairs.get(commit.id))}
+    </li>`;
+  return html`<div class="panel">
+      <ol class="log">
+        ${commits.map(entry)}
+      </ol>
+      ${commits.length ? nothing : html`<p class="empty">No commit has changed this.</p>`}
+    </div>
+    ${hasMore ? html`<p class="pager"><a href=${places.link('/log', {path, effective})}>The whole history</a></p>` : nothing}`;
 }

@@ -11,7 +11,7 @@ import {hasShifted} from '../client/positions.js';
 import {covers, mayAdd, mayWriteAll, rightsAt, rightsAtEach} from '../client/rights.js';
 import {stateAt} from '../client/states.js';
 import {commitLink} from '../widgets/values.js';
-import {pairsOf, steps} from '../changes/steps.js';
+import {pairsOf} from '../changes/steps.js';
 import {awaitedProposals} from '../workflows/awaited.js';
 import {possibleLandings, readLandings} from '../workflows/byline.js';
 import {childMarks, followMarks} from '../workflows/marks.js';
@@ -21,7 +21,7 @@ import * as edits from '../editing/edits.js';
 import {form} from '../editing/form.js';
 import {renameForm} from '../editing/rename.js';
 import {heirsOf} from '../layers/heirs.js';
-import {historyOf} from '../layers/history.js';
+import {historyOf, historyPanel} from '../layers/history.js';
 import {layerList} from '../layers/inherited.js';
 import {effectiveIn} from '../layers/value-choice.js';
 import {container} from './container.js';
@@ -164,7 +164,7 @@ async function node(page, url, seen, isUpdate) {
       <h2>History</h2>
       ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last ${history.inherited.has(history.commits[0]?.id) ? 'own ' : ''}change</button>` : nothing}
     </div>
-    ${steps(path, history)}`;
+    ${historyPanel(path, history)}`;
   const isHeirOnly = place.heir && !place.layer && !inheritance.refusal;
   return {content, focus: isHeirOnly ? {node: path, layers: inheritance.layers} : undefined};
 }

@@ -112,9 +112,10 @@ function commitList({proposal, commits = [], commit_count = 0}) {
  * Returns what an open proposal still needs.
  * @param {Review} review
  */
-function headline({change, approvals: given, approvals_missing, waiting = [], why_not_land}) {
+function headline({proposal, change, approvals: given, approvals_missing, waiting = [], why_not_land}) {
   if (change.conflicts.length) return `Blocked by ${some(change.conflicts.length, 'conflict')}`;
   if (change.violation_count) return `Blocked by ${counted(change.violation_count)}`;
+  if (proposal.status === 'blocked' && !change.change_id) return 'Blocked';
   const isApproved = given.some(({why_void}) => !why_void);
   if (waiting.length > 1) return isApproved ? 'Needs more approvals' : 'Needs approvals';
   if (approvals_missing) return `Needs ${some(approvals_missing, isApproved ? 'more approval' : 'approval')}`;
@@ -179,7 +180,7 @@ const waitingList = ({waiting = []}) =>
 function nextStep(page, route, review) {
   const {proposal, head, change, approvals_missing, why_not_approve, why_not_land, may_reject} = review;
   const verb = approvals_missing ? 'approve' : 'land';
-  const obstacle = approvals_missing ? why_not_approve : why_not_land;
+  const obstacle = approvals_missing && change.change_id ? why_not_approve : why_not_land;
   const hasApproved = review.approvals.some(({approver, why_void}) => approver === page.caller.name && !why_void);
   const mayWithdraw = review.approvals.some(({approver}) => approver === page.caller.name); // a void one can count again
   const isUnread = !obstacle && change.change_id !== readChange;

@@ -109,8 +109,11 @@ public final class SteeringReport {
                 shown(whole.heldCommits(), commits),
                 seesAllFailed && remedies.equals(whole.remedies())
                         ? null
-                        : "parts of this halt are hidden from you; ask their owners for a correction, or send a target its state"
-                                + " without a wave or a check: revtree rollout " + view.name() + " now PATH",
+                        : failed.isEmpty()
+                                ? "the failed targets are hidden from you; ask their owners for a correction, or send one of your targets its state"
+                                        + " without a wave or a check: revtree rollout " + view.name() + " now PATH"
+                                : "parts of this halt are hidden from you; commit or propose correct values for your failed targets,"
+                                        + " or ask the author of the suspect commit to revert it",
                 remedies);
     }
 
