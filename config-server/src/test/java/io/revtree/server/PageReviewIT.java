@@ -116,4 +116,17 @@ class PageReviewIT {
             assertThat(browser.violationsInTheDark()).isEmpty();
         }
     }
+
+    @Test
+    void aProposalThatCannotBeMergedSaysWhy() throws IOException {
+        tidy.setField("/devices/olt-01", "vlan", 21);
+        propose();
+        network.root.deleteBranch("tidy");
+
+        try (Browser browser = Browser.open(network.server)) {
+            browser.go("/proposals/1");
+
+            assertThat(browser.find(".verdict", "Blocked").getText()).contains("does not exist any more");
+        }
+    }
 }

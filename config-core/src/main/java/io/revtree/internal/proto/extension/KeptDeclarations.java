@@ -10,6 +10,7 @@ import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DoubleValue;
 import com.google.protobuf.Duration;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import io.revtree.internal.proto.descriptor.CanonicalProtoFile;
@@ -48,13 +49,22 @@ final class KeptDeclarations {
     /** Returns the differences other than new fields, types and enum values, as in {@code removes net.Host.mtu}. */
     static List<String> obstacles(FileDescriptorSet older, FileDescriptorSet newer) {
         KeptDeclarations check = new KeptDeclarations();
-        check.pair("the file ", older.getFileList(), newer.getFileList(), FileDescriptorProto::getName, check::files);
+        check.pair("the file ", asStored(older), asStored(newer), FileDescriptorProto::getName, check::files);
         Set<String> known = SchemaFiles.byName(older).keySet();
         newer.getFileList().stream()
                 .filter(file ->
                         !known.contains(file.getName()) && !typesOf(file).equals(LIBRARY.get(file.getName())))
                 .forEach(file -> check.obstacles.add("adds the file " + file.getName()));
         return check.obstacles;
+    }
+
+    /** Generated classes have parsed options where a stored schema has their bytes, and the two are never equal. */
+    private static List<FileDescriptorProto> asStored(FileDescriptorSet files) {
+        try {
+            return FileDescriptorSet.parseFrom(SchemaFiles.canonical(files)).getFileList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Returns whether a file belongs to protobuf or Revtree. */
