@@ -52,6 +52,16 @@ class ExtendRightTest {
     }
 
     @Test
+    void theCommandsThatInferPrintsSucceed() {
+        teams.shell.revtree.file("later/hosts/n2.yaml", "groups: [all]\nworkers: 4\n");
+        teams.run("north", "whoami");
+
+        teams.shell.extend("later/hosts");
+
+        assertThat(revealed("n2")).contains("workers: 4");
+    }
+
+    @Test
     void theRightCoversNoData() {
         String schema = teams.run("north", "schema");
 

@@ -78,6 +78,11 @@ class HeirReviewTest {
 
         assertThatThrownBy(() -> fleet.as("ben", approving, reading).proposals().approve(joining, change, 0))
                 .hasMessageContaining("ben may not read all layers");
+        assertThat(fleet.as("ben", approving, reading)
+                        .proposals()
+                        .review(joining, 0)
+                        .mayReject())
+                .isTrue();
         Proposals ben = fleet.as("ben", approving, reading, Grant.reading("/groups/vault"))
                 .proposals();
         assertThat(ben.approve(joining, change, 0).approvalsMissing()).isZero();

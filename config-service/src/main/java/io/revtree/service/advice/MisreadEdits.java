@@ -33,7 +33,11 @@ final class MisreadEdits {
                 .flatMap(
                         node -> Assignments.toSet(assignments, state.get(node, 0), state.schema()).nullTexts().stream())
                 .map(field -> AdviceCode.NULL_AS_TEXT.at(
-                        path + " " + field, field + " gets the text \"null\"; to empty it, write " + field + "="));
+                        path + " " + field,
+                        field + " gets the text \"null\"; to empty it, write " + field + "="
+                                + (state.schema().layers().isEmpty()
+                                        ? ""
+                                        : ", and to inherit it, remove it with rm --field " + field)));
     }
 
     static Stream<Advice> conditionsOnInherited(AdvisedWrite write) {

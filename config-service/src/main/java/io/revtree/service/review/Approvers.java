@@ -75,7 +75,7 @@ final class Approvers {
      */
     boolean hasRights(Permit approver) {
         return (change.changesSchema() || change.firstChange(Region.ALL, Region.NONE) != null)
-                && lackOfRights(approver) == null
+                && (lackOfRights(approver) == null || lacksOnlyLayers(approver))
                 && (authors == null || !authors.contains(approver.caller().name()) || readsChange(approver));
     }
 
@@ -110,13 +110,20 @@ final class Approvers {
         if (own != Region.NONE
                 && (places.isEmpty() ? readsChange : places.stream().anyMatch(place -> counts(approver, place)))) {
             return null;
-        } else if (places.stream()
-                .anyMatch(place -> place.isOwn() && place.isIn(own) && place.isIn(approver.readable()))) {
+        } else if (lacksOnlyLayers(approver)) {
             return name + " may not read all layers of the changed nodes, which an approver must be able to do";
         }
         return readsChange
                 ? name + " lacks the right to approve the changed paths"
                 : name + " may read only a part of the change, and may approve no protected path in it";
+    }
+
+    /** Returns whether the change edits a node that somebody may read and approve, whatever its layers are. That suffices to reject it. */
+    private boolean lacksOnlyLayers(Permit approver) {
+        return (!touched.isEmpty() || readsChange(approver))
+                && judged().stream()
+                        .anyMatch(place ->
+                                place.isOwn() && place.isIn(approver.approvable()) && place.isIn(approver.readable()));
     }
 
     /** Returns whether an approval counts at a place. A team approves its own nodes and heirs, without seeing the others. */

@@ -62,7 +62,7 @@ final class ExtensionCheck {
                 && newer.secretFields().size() > older.secretFields().size()) {
             return "adds a secret to a tree that has no key";
         }
-        obstacles.addAll(KeptDeclarations.obstacles(older.files(), newer.files()));
+        obstacles.addAll(KeptDeclarations.obstacles(older, newer));
         if (obstacles.isEmpty()) {
             step.newFields().forEach(this::checkField);
             step.newValues().forEach(this::checkValue);

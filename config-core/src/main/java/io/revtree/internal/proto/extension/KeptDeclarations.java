@@ -15,6 +15,7 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import io.revtree.internal.proto.descriptor.CanonicalProtoFile;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
 import java.util.ArrayList;
@@ -47,11 +48,21 @@ final class KeptDeclarations {
     private KeptDeclarations() {}
 
     /** Returns the differences other than new fields, types and enum values, as in {@code removes net.Host.mtu}. */
-    static List<String> obstacles(FileDescriptorSet older, FileDescriptorSet newer) {
+    static List<String> obstacles(TreeSchema older, TreeSchema newer) {
         KeptDeclarations check = new KeptDeclarations();
-        check.pair("the file ", asStored(older), asStored(newer), FileDescriptorProto::getName, check::files);
-        Set<String> known = SchemaFiles.byName(older).keySet();
-        newer.getFileList().stream()
+        Set<String> known = SchemaFiles.byName(older.files()).keySet();
+        // The root's file has the name under which somebody last saved it. One in a folder could pass for that of a
+        // library.
+        String rootFile = newer.root().descriptor().getFile().getName();
+        List<FileDescriptorProto> files = asStored(newer.files()).stream()
+                .map(file -> file.getName().equals(rootFile) && !rootFile.contains("/") && !known.contains(rootFile)
+                        ? file.toBuilder()
+                                .setName(older.root().descriptor().getFile().getName())
+                                .build()
+                        : file)
+                .toList();
+        check.pair("the file ", asStored(older.files()), files, FileDescriptorProto::getName, check::files);
+        files.stream()
                 .filter(file ->
                         !known.contains(file.getName()) && !typesOf(file).equals(LIBRARY.get(file.getName())))
                 .forEach(file -> check.obstacles.add("adds the file " + file.getName()));
@@ -191,7 +202,10 @@ final class KeptDeclarations {
     /** Compares each older declaration with its namesake. */
     private <T> void pair(
             String scope, List<T> older, List<T> newer, Function<T, String> name, BiConsumer<T, T> compare) {
-        Map<String, T> byName = newer.stream().collect(Collectors.toMap(name, each -> each, (first, second) -> first));
+        Map<String, T> byName = newer.stream().collect(Collectors.toMap(name, each -> each, (first, second) -> {
+            obstacles.add("declares " + scope + name.apply(first) + " twice");
+            return first;
+        }));
         for (T was : older) {
             T now = byName.get(name.apply(was));
             if (now == null) {
