@@ -177,7 +177,7 @@ class PrintedCommandsTest {
 
             Result advice = new InferShell(folder, served.shell("walt", Role.WRITE)).attempt(IMPORT);
 
-            assertThat(advice.err()).contains("needs admin", "once that is resolved");
+            assertThat(advice.err()).contains("only admins may change the schema", "once that is resolved");
             new InferShell(folder, served.shell("anna", Role.ADMIN)).follow(advice);
         }
     }
