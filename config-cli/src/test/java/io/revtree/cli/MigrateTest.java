@@ -312,8 +312,9 @@ class MigrateTest {
         try (ServedStore served = new ServedStore(revtree, null)) {
             CommandLineRun writer = served.shell("anna", Role.WRITE);
             writer.run("migrate", "--schema", schema, "--drop", "telnet", "--propose")
-                    .fails(1, "needs admin");
-            assertThat(writer.run("schema", "--deep-merge", "--dry-run").err()).contains("needs admin");
+                    .fails(1, "only admins may change the schema");
+            assertThat(writer.run("schema", "--deep-merge", "--dry-run").err())
+                    .contains("only admins may change the schema");
 
             CommandLineRun admin = served.shell("ada", Role.ADMIN);
             admin.run("migrate", "--schema", schema, "--key-file", key).fails(2, "leave out --key-file");

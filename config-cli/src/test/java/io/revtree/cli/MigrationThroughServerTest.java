@@ -116,7 +116,7 @@ class MigrationThroughServerTest {
             assertThat(early.code()).isEqualTo(1);
             assertThat(early.out() + early.err()).contains("revtree pause push");
             done(anna, "pause push");
-            assertThat(walt.run("land", "3").err()).contains("only admins");
+            assertThat(walt.run("land", "3").err()).contains("walt may not change the schema");
             done(anna, "land 3");
 
             assertThat(done(anna, "get /devs/a --reveal").out()).isEqualToIgnoringWhitespace("""
