@@ -74,7 +74,7 @@ final class RootHead extends SnapshotState implements TreeHead {
 
     private final RootService service;
 
-    /** Whether the branch was just made for a proposal, whose first commit this head makes. */
+    /** True if this head makes the first commit of a new proposal, for which a right to propose suffices. */
     private final boolean opensProposal;
 
     RootHead(
