@@ -142,6 +142,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     SealedImports.goals(),
                     Migrations.goals(),
                     BulkCommands.goals(),
+                    GitExports.goals(),
                     PrintedInventory.goals(),
                     Rollbacks.goals(),
                     GrantedCalls.goals(),

@@ -44,6 +44,7 @@ class ErrorTextsTest {
     private static final Set<String> INDEPENDENT_OF_WORDS = Set.of(
             "CommitInfo", // the message of a commit
             "DeadlineLines", // avoids saying "rolled back" twice
+            "FastImport", // the message of a commit
             "FaultList", // looks for the id of an object
             "InputFaults", // limits the length
             "LiveConnector", // cuts the text out of its JSON

@@ -9,6 +9,7 @@ import com.google.protobuf.TextFormat;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFolder;
 import io.revtree.cli.proto.SchemaSources;
 import io.revtree.service.proto.SchemaText;
 import java.io.IOException;
@@ -171,5 +172,7 @@ class ProtoTextTest {
         assertThatThrownBy(() -> text(stored))
                 .isInstanceOf(InvalidSchemaException.class)
                 .hasMessageContainingAll("a.proto", "FieldOptions 50001", "descriptor set");
+        assertThat(SchemaFolder.texts(files, Schema.of(stored, "Root")).get("descriptor-set.txtpb"))
+                .contains("name: \"Root\"");
     }
 }

@@ -42,6 +42,7 @@ class PackageOrderTest {
             "io.revtree.service.text",
             "io.revtree.service.shape",
             "io.revtree.service.folder",
+            "io.revtree.service.git",
             "io.revtree.service.table",
             AGENT,
             FILTER,

@@ -1,5 +1,8 @@
 package io.revtree.cli.proto;
 
+import com.google.protobuf.TextFormat;
+import io.revtree.InvalidSchemaException;
+import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.service.text.Text;
 import java.io.IOException;
@@ -24,16 +27,14 @@ public final class SchemaFolder {
     private SchemaFolder() {}
 
     /**
-     * Writes files, and replaces those that it wrote before. Protobuf's own files are left out: every compiler has them, and code
-     * that is generated from them would hide that of the runtime.
+     * Writes files, and replaces those that it wrote before.
      *
      * @param texts the content of the files by their names
      * @param withService whether to add the file of the server's gRPC service
      * @return the names of the written files
      */
     public static Set<String> write(Path folder, Map<String, String> texts, boolean withService) {
-        Map<String, String> files = new LinkedHashMap<>(texts);
-        files.keySet().removeIf(name -> name.startsWith("google/protobuf/") && Protoc.STANDARD.contains(name));
+        Map<String, String> files = withoutStandardFiles(texts);
         if (withService) {
             files.put(SERVICE, service());
         }
@@ -58,6 +59,22 @@ public final class SchemaFolder {
             }
         });
         return files.keySet();
+    }
+
+    /** Returns the files of a schema by their names. One with options that no .proto text can express is a descriptor set as text. */
+    public static Map<String, String> texts(SchemaSources sources, Schema schema) {
+        try {
+            return withoutStandardFiles(sources.textOf(schema).all());
+        } catch (InvalidSchemaException e) {
+            return Map.of("descriptor-set.txtpb", TextFormat.printer().printToString(schema.files()));
+        }
+    }
+
+    /** Returns a copy without protobuf's own files: every compiler has them, and code that is generated from them would hide that of the runtime. */
+    private static Map<String, String> withoutStandardFiles(Map<String, String> texts) {
+        Map<String, String> files = new LinkedHashMap<>(texts);
+        files.keySet().removeIf(name -> name.startsWith("google/protobuf/") && Protoc.STANDARD.contains(name));
+        return files;
     }
 
     private static boolean isOfSomebodyElse(Path file) {

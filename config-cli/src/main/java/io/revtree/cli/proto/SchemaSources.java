@@ -4,8 +4,10 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.StoredFiles;
+import io.revtree.service.proto.SchemaText;
 import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +85,16 @@ public final class SchemaSources {
         ProtoSources standard = new ProtoSources(List.of(), List.of(), Set.of());
         names.forEach(standard::addImported);
         return protoc.compile(standard, FileDescriptorSet.getDefaultInstance());
+    }
+
+    /** Returns the .proto text of a stored schema. */
+    public SchemaText textOf(Schema schema) {
+        FileDescriptorSet stored = schema.files();
+        // Imports of options alone are not stored.
+        boolean lacksFeatures = stored.getFileList().stream().anyMatch(file -> file.getOptionDependencyCount() > 0);
+        return new SchemaText(
+                stored,
+                lacksFeatures ? readStandard(SchemaText.FEATURE_FILES) : FileDescriptorSet.getDefaultInstance());
     }
 
     /** Returns the path of a file, which may be relative to an include folder. */

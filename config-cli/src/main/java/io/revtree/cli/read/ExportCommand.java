@@ -4,12 +4,17 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
+import io.revtree.cli.format.GitExportNotes;
+import io.revtree.cli.proto.Protoc;
+import io.revtree.cli.proto.SchemaFolder;
+import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.FolderExport;
+import io.revtree.service.git.GitExport;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
@@ -25,11 +30,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code export} command, which prints a subtree as JSON or YAML, or writes a folder of files. */
+/** The {@code export} command, which prints a subtree as JSON or YAML, writes a folder of files, or prints the history for Git. */
 @Command(
         name = "export",
         description = {
-            "Print a subtree as JSON or YAML, or write it to a folder of files.",
+            "Print a subtree as JSON or YAML, write it to a folder, or export the history for Git.",
             "The text has the node with everything below it, and import can read it. The folder is for plan and"
                     + " apply.",
             "With --store, the limit is 64 MiB of encoded fields; export a larger tree in parts, or with --dir."
@@ -39,7 +44,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  revtree export --at before-upgrade > network.json",
             "  revtree export /devices/olt-01 --format yaml > olt.yaml",
-            "  revtree export --dir config --split '/devices/*' --split '/adapters/*'"
+            "  revtree export --dir config --split '/devices/*' --split '/adapters/*'",
+            "  revtree export --git | git -C history fast-import"
         })
 public final class ExportCommand extends RevealingCommand {
 
@@ -51,7 +57,7 @@ public final class ExportCommand extends RevealingCommand {
             paramLabel = "FORMAT",
             converter = FormatConverter.class,
             description =
-                    "json or yaml; by default json. With --dir, new files get the format of the existing ones, or else yaml.")
+                    "json or yaml; by default json, and yaml with --git. With --dir, new files get the format of the existing ones, or else yaml.")
     private @Nullable Format format;
 
     @Option(
@@ -65,27 +71,43 @@ public final class ExportCommand extends RevealingCommand {
             names = "--split",
             paramLabel = "PATTERN",
             description =
-                    "With --dir: the nodes that get a file each, such as / or '/devices/*'. Can be repeated; by default the patterns in the folder's revtree.yaml.")
+                    "With --dir or --git: the nodes that get a file each, such as / or '/devices/*'. Can be repeated. The default of --dir is in the folder's revtree.yaml; that of --git is the root and the children in its containers.")
     private List<String> patterns = new ArrayList<>();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             description =
-                    "With --dir: the name under which the tree remembers what the folder has applied; by default that of the directory.")
+                    "With --dir or --git: the name under which the tree remembers what the folder has applied; by default that of the directory.")
     private @Nullable String name;
 
     @Option(names = "--force", description = "With --dir: overwrite edits in the files that were not applied.")
     private boolean isForced;
 
+    @Option(
+            names = "--git",
+            description =
+                    "Print the history of the branch for git fast-import: each commit with its files and its schema, and the tags.")
+    private boolean isForGit;
+
+    @Option(
+            names = "--from",
+            paramLabel = "REV",
+            description = "With --git: the first commit to export; by default the oldest one.")
+    private @Nullable String from;
+
     @Override
     protected boolean isPaged() {
-        return directory == null;
+        return directory == null && !isForGit;
     }
 
     @Override
     protected void run(Output out) {
-        if (directory != null) {
+        if (isForGit) {
+            exportHistory(out);
+        } else if (from != null) {
+            throw usage("--from is for the history; add --git, or read one commit with --at");
+        } else if (directory != null) {
             export(directory, out);
         } else if (!patterns.isEmpty() || name != null || isForced) {
             throw usage("--split, --name and --force are for a folder; add --dir DIR");
@@ -94,7 +116,36 @@ public final class ExportCommand extends RevealingCommand {
         }
     }
 
-    private void export(Path folder, Output out) {
+    private void exportHistory(Output out) {
+        if (directory != null || isForced) {
+            throw usage("--git prints a stream and writes no folder; leave out --dir and --force");
+        }
+        if (revisionRead() != null) {
+            throw usage(
+                    "--git exports a branch up to its newest commit; leave out --at, and choose with --branch and --from");
+        }
+        refuseOptionsOfText();
+        if (terminal().interactive()) {
+            throw usage("the stream of --git is for Git; run git init DIR, and add | git -C DIR fast-import");
+        }
+        out.exact(GitExport.BEGINNING);
+        out.flush();
+        try (TreeConnection tree = open()) {
+            GitExport.Options options =
+                    new GitExport.Options(tree.branch(), from, name, patterns, format == null ? Format.YAML : format);
+            SchemaSources sources = new SchemaSources(new Protoc(terminal().environment()));
+            GitExport.Result result = GitExport.run(
+                    tree.service(),
+                    options,
+                    schema -> SchemaFolder.texts(sources, schema),
+                    ProgressPrinter.of(terminal(), "commit", "commits"),
+                    out::exact);
+            out.flush();
+            GitExportNotes.of(patterns, result).forEach(this::note);
+        }
+    }
+
+    private void refuseOptionsOfText() {
         if (reveals()) {
             throw usage("a folder is meant for Git, and keeps secrets sealed; leave out --reveal");
         }
@@ -110,6 +161,10 @@ public final class ExportCommand extends RevealingCommand {
         if (path != null) {
             throw usage("a folder has patterns instead of a PATH; give each with --split, in quotes if it has a *");
         }
+    }
+
+    private void export(Path folder, Output out) {
+        refuseOptionsOfText();
         FolderExport.Result result;
         try (TreeConnection tree = open()) {
             TreeState state = state(tree);

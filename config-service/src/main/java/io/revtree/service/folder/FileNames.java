@@ -95,6 +95,11 @@ final class FileNames {
         return 3 * segment.getBytes(StandardCharsets.UTF_8).length > LENGTH_MAX;
     }
 
+    /** Returns whether a written name with slashes abbreviates a segment. Any other tilde is escaped. */
+    static boolean hasShortenedPart(String name) {
+        return name.indexOf('~') >= 0;
+    }
+
     static boolean isShortened(String name) {
         return name.indexOf('~') >= 0 && SHORTENED.matcher(name).matches();
     }
@@ -108,6 +113,11 @@ final class FileNames {
             }
         }
         return null;
+    }
+
+    /** Returns the directory of a name with slashes; empty at the top of the folder. */
+    static String parent(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
     }
 
     /** Returns a name as a disk that ignores case compares it. */

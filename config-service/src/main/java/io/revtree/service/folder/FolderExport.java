@@ -8,7 +8,6 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.proto.json.FileForm;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -207,9 +205,9 @@ public final class FolderExport {
         }
 
         // Write the manifest last: its commit must never be ahead of the files.
-        FolderWriter writer = new FolderWriter(directory, folder, layout.top);
+        FolderWriter writer = new FolderWriter(directory, folder);
         gone.forEach(writer::remove);
-        Map<ConfigPath, String> names = write(writer, new FileEditor(layout, folder), files, kept, due);
+        Map<ConfigPath, String> names = write(writer, layout, files, kept, due);
         String commit =
                 keepsCommit && old != null ? old.commit() : state.commit().id().toString();
         writeManifest(
@@ -219,7 +217,7 @@ public final class FolderExport {
                         spelled,
                         commit,
                         keepsCommit && old != null ? old.exportedPatterns() : spelled,
-                        longKeys(names),
+                        FolderNames.longKeys(names),
                         Bridge.mappingsHash(state.schema())),
                 isSameFolder);
         return new Result(due.size(), gone.size(), unchanged, List.copyOf(lostComments));
@@ -373,23 +371,18 @@ public final class FolderExport {
 
     /** Writes the files that are due, and returns the names of all files. */
     private Map<ConfigPath, String> write(
-            FolderWriter writer,
-            FileEditor editor,
-            FolderFiles files,
-            List<NodeFile> kept,
-            Map<ConfigPath, Message> due) {
+            FolderWriter writer, Layout layout, FolderFiles files, List<NodeFile> kept, Map<ConfigPath, Message> due) {
         Map<ConfigPath, String> names = new HashMap<>();
         kept.forEach(file -> names.put(file.path(), file.name()));
-        writer.keep(kept);
+        FolderNames free = new FolderNames(layout.top, writer.entries(), kept);
+        FileEditor editor = new FileEditor(layout, folder);
         Format format = options.format != null ? options.format : usualFormat(names.values());
         Runnable counter = listener.counter("of " + due.size() + " written");
         Map<ConfigPath, NodeFile> existing = kept.stream()
                 .filter(file -> due.containsKey(file.path()))
                 .collect(Collectors.toMap(NodeFile::path, file -> file));
         due.forEach((path, content) -> {
-            String name = names.computeIfAbsent(
-                    path,
-                    unused -> writer.newName(path, FileForm.documents(content).size() > 1 ? Format.YAML : format));
+            String name = names.computeIfAbsent(path, unused -> free.newName(path, content, format));
             NodeFile file = existing.get(path);
             String before = folder.texts().get(name);
             Message written = files.nodes().get(path.toString());
@@ -425,20 +418,6 @@ public final class FolderExport {
     private String inStyleOf(String name, String text) {
         String before = folder.texts().get(name);
         return before == null ? text : FileHeads.kept(Format.ofFile(name), before, text);
-    }
-
-    private static List<String> longKeys(Map<ConfigPath, String> names) {
-        Set<String> keys = new TreeSet<>();
-        names.forEach((path, name) -> {
-            String[] parts =
-                    Objects.requireNonNull(FileNames.withoutEnding(name)).split("/", -1);
-            for (int i = 0; i < parts.length; i++) {
-                if (FileNames.isShortened(parts[i])) {
-                    keys.add(path.segments().get(i));
-                }
-            }
-        });
-        return List.copyOf(keys);
     }
 
     private void writeManifest(FolderWriter writer, Manifest manifest, boolean isSameFolder) {

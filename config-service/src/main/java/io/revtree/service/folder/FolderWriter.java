@@ -1,8 +1,5 @@
 package io.revtree.service.folder;
 
-import io.revtree.ConfigPath;
-import io.revtree.service.folder.Layout.NodeFile;
-import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
 import io.revtree.service.yaml.Encoding;
 import java.io.IOException;
@@ -16,31 +13,23 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The changes that an export makes on the disk, and the names of its new files. No change follows a link. Not thread-safe. */
+/** The changes that an export makes on the disk. No change follows a link. Not thread-safe. */
 final class FolderWriter {
 
     private final Path top;
     private final FolderTexts folder;
-    private final TopNames topNames;
+
     private final Map<String, Path> entries;
     private final Set<String> directories = new HashSet<>();
     private final String temporary = ".revtree-" + ProcessHandle.current().pid() + ".tmp";
 
-    /** The names in the folder, without endings, as a disk that ignores case compares them. */
-    private final Map<String, String> taken = new HashMap<>();
-
-    /** The name that the file and the directory of a place have, without an ending. */
-    private final Map<ConfigPath, String> stems = new HashMap<>();
-
-    FolderWriter(Path top, FolderTexts folder, TopNames topNames) {
-        this.topNames = topNames;
+    FolderWriter(Path top, FolderTexts folder) {
         this.top = top;
         this.folder = folder;
         this.entries = new HashMap<>(folder.entries());
@@ -48,7 +37,7 @@ final class FolderWriter {
 
     /** Removes a file, and the directories that it leaves empty. */
     void remove(String name) {
-        for (String gone = name; !gone.isEmpty(); gone = parent(gone)) {
+        for (String gone = name; !gone.isEmpty(); gone = FileNames.parent(gone)) {
             try {
                 Files.deleteIfExists(Objects.requireNonNull(entries.get(gone)));
                 entries.remove(gone);
@@ -60,50 +49,15 @@ final class FolderWriter {
         }
     }
 
-    /** Notes the files that stay, and all else in the folder, so that new files get other names and the same directories. */
-    void keep(Collection<NodeFile> files) {
-        for (String name : entries.keySet()) {
-            String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), name);
-            taken.put(FileNames.folded(stem), stem);
-        }
-        taken.put(FileNames.ROOT, "");
-        taken.put(Objects.requireNonNull(FileNames.withoutEnding(Manifest.FILE)), "");
-        for (NodeFile file : files) {
-            String stem = Objects.requireNonNull(FileNames.withoutEnding(file.name()));
-            for (ConfigPath path = file.path(); !path.isRoot(); path = path.above()) {
-                stems.putIfAbsent(path, stem);
-                stem = parent(stem);
-            }
-        }
-    }
-
-    /** Returns the name for the new file of a node. */
-    String newName(ConfigPath path, Format format) {
-        return (path.isRoot() ? FileNames.ROOT : stem(path)) + "." + format;
-    }
-
-    private String stem(ConfigPath path) {
-        String stem = stems.get(path);
-        if (stem != null) {
-            return stem;
-        }
-        String directory = path.above().isRoot() ? "" : stem(path.above()) + "/";
-        String segment = path.segments().get(path.segments().size() - 1);
-        for (String name : FileNames.of(path.above().isRoot() ? topNames.name(segment) : segment)) {
-            stem = directory + name;
-            String other = taken.putIfAbsent(FileNames.folded(stem), stem);
-            if (other == null || other.equals(stem)) {
-                break;
-            }
-        }
-        stems.put(path, Objects.requireNonNull(stem));
-        return stem;
+    /** Returns the names of the files and directories that the folder had, without the removed ones. */
+    Set<String> entries() {
+        return entries.keySet();
     }
 
     /** Writes a file, so that a reader finds either its old text or its new one. */
     void write(String name, String text) {
         try {
-            Path directory = directory(parent(name));
+            Path directory = directory(FileNames.parent(name));
             Path written = directory.resolve(temporary);
             try {
                 Encoding encoding = encoding(name);
@@ -134,7 +88,7 @@ final class FolderWriter {
         if (name.isEmpty()) {
             return directories.add(name) && !Files.isDirectory(top) ? Files.createDirectories(top) : top;
         }
-        Path directory = entry(directory(parent(name)), name);
+        Path directory = entry(directory(FileNames.parent(name)), name);
         if (directories.add(name) && !Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(directory);
         }
@@ -144,10 +98,6 @@ final class FolderWriter {
     private Path entry(Path directory, String name) {
         Path known = entries.get(name);
         return known != null ? known : directory.resolve(name.substring(name.lastIndexOf('/') + 1));
-    }
-
-    private static String parent(String name) {
-        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
     }
 
     private InputException failed(String name, String done, IOException e) {

@@ -144,6 +144,23 @@ final class Layout {
         return level;
     }
 
+    /** Returns the node whose file holds a place, which may be that place itself; null if no pattern covers it. */
+    @Nullable
+    ConfigPath fileAbove(ConfigPath place) {
+        Level level = root;
+        ConfigPath path = ConfigPath.ROOT;
+        ConfigPath file = root.isFile ? path : null;
+        for (String segment : place.segments()) {
+            level = level.below(segment);
+            if (level == null) {
+                break;
+            }
+            path = path.with(segment);
+            file = level.isFile ? path : file;
+        }
+        return file;
+    }
+
     /** Returns the node of a file, or throws an {@link InputException} that says why it has none. */
     NodeFile file(String name) {
         String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");

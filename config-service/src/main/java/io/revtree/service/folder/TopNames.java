@@ -76,7 +76,7 @@ public final class TopNames {
     }
 
     /** Returns patterns as the tree knows them. */
-    static List<String> canonical(Schema schema, List<String> patterns) {
+    public static List<String> canonical(Schema schema, List<String> patterns) {
         return renamed(patterns, name -> Objects.requireNonNullElse(fieldOf(schema, name), name));
     }
 

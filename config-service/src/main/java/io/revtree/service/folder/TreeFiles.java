@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reader of the contents that a state gives the files of a folder. It lists containers whole, so that a server gets a request for
@@ -43,31 +44,51 @@ final class TreeFiles {
             }
         } else if (!level.isContainer && !state.exists(path.toString())) {
             return;
-        } else if (level.isFile) {
-            add(level, path, assembled(level, path));
         } else {
+            if (level.isFile) {
+                files.put(path, content(state, level, path));
+                counter.run();
+            }
             level.named.forEach((segment, below) -> fetch(below, path.with(segment)));
         }
     }
 
-    /** Returns a node with all below it. It is read in parts, since only each file must fit into one deep read. */
-    private Message assembled(Level level, ConfigPath path) {
+    /** Returns a node without the descendants that have files of their own, and does not read these. */
+    static Message content(TreeState state, Level level, ConfigPath path) {
         if (level.named.isEmpty()) {
             return state.get(path.toString(), -1);
         }
         Message.Builder node = state.get(path.toString(), 0).toBuilder();
         for (PathDeclaration child : level.declared.children()) {
             FieldDescriptor field = child.fieldIn(node);
-            String place = path.field(child.name()).toString();
+            ConfigPath place = path.field(child.name());
+            Level below = level.named.get(child.name());
             if (child.isContainer()) {
-                try (Stream<Message> children = state.list(place, -1)) {
+                try (Stream<Message> children = withoutFiles(state, below, place)) {
                     children.forEach(each -> node.addRepeatedField(field, each));
                 }
-            } else if (state.exists(place)) {
-                node.setField(field, state.get(place, -1));
+            } else if ((below == null || !below.isFile) && state.exists(place.toString())) {
+                node.setField(field, below == null ? state.get(place.toString(), -1) : content(state, below, place));
             }
         }
         return node.buildPartial();
+    }
+
+    /** Returns the children in a container that have no files; its level is null if no pattern leads there. */
+    private static Stream<Message> withoutFiles(TreeState state, @Nullable Level container, ConfigPath path) {
+        if (container == null) {
+            return state.list(path.toString(), -1);
+        }
+        if (container.others != null && container.others.isFile) {
+            return Stream.empty();
+        }
+        return state.keys(path.toString()).flatMap(key -> {
+            Level level = container.below(key);
+            if (level == null) {
+                return Stream.of(state.get(path.with(key).toString(), -1));
+            }
+            return level.isFile ? Stream.empty() : Stream.of(content(state, level, path.with(key)));
+        });
     }
 
     /** Adds the files in a node that has all below it. */

@@ -1,6 +1,5 @@
 package io.revtree.cli.admin.schema;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
@@ -210,23 +209,14 @@ public final class SchemaCommand extends ServiceCommand {
     }
 
     private Map<String, String> texts(Schema schema) {
-        FileDescriptorSet stored = schema.files();
         List<String> wanted = names.isEmpty() ? List.of(schema.root().getFile().getName()) : names;
-        // Imports of options alone are not stored.
-        boolean lacksFeatures = stored.getFileList().stream().anyMatch(file -> file.getOptionDependencyCount() > 0);
-        FileDescriptorSet features = lacksFeatures
-                ? schemaFiles().readStandard(SchemaText.FEATURE_FILES)
-                : FileDescriptorSet.getDefaultInstance();
+
         try {
-            SchemaText text = new SchemaText(stored, features);
+            SchemaText text = new SchemaSources(new Protoc(terminal().environment())).textOf(schema);
             return all || folder != null ? text.all() : text.of(wanted);
         } catch (InvalidSchemaException e) {
             throw new CommandFault(e.getMessage() + "; --descriptor-set FILE writes all files", e);
         }
-    }
-
-    private SchemaSources schemaFiles() {
-        return new SchemaSources(new Protoc(terminal().environment()));
     }
 
     private static void write(Path file, byte[] content) {

@@ -1,0 +1,218 @@
+package io.revtree.service.git;
+
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.LogQuery;
+import io.revtree.Schema;
+import io.revtree.folder.Folder;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.folder.FolderHistory;
+import io.revtree.service.folder.FolderHistory.File;
+import io.revtree.service.folder.FolderHistory.Step;
+import io.revtree.service.folder.Manifest;
+import io.revtree.service.request.RefKind;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputListener;
+import io.revtree.service.text.Text;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One export of a branch's first-parent history for {@code git fast-import}. Each commit has a folder in {@code config}, and the schema
+ * in {@code schema}. The stream depends only on the history and the options, so every export gives the same Git ids.
+ */
+public final class GitExport {
+
+    /** The first line of a stream. After it, Git fails and changes no ref unless the stream is complete; an empty stream would succeed. */
+    public static final String BEGINNING = "feature done\n";
+
+    private static final String MAIN = "main";
+    private static final String FOLDER = "config";
+    private static final String SCHEMA = "schema";
+
+    /**
+     * The choices of the user.
+     *
+     * @param from the revision that becomes the first commit; null for the oldest one
+     * @param name the name in the folder's manifest; null for that of its directory
+     * @param patterns the nodes that get files; none for the whole tree
+     */
+    public record Options(
+            String branch, @Nullable String from, @Nullable String name, List<String> patterns, Format format) {}
+
+    /**
+     * The places where the Git history differs from the branch.
+     *
+     * @param pruned the number of commits that a prune has dropped, before and between the exported ones
+     * @param otherTags the tags of commits that were not exported
+     * @param escapedTags the names in Git by the names that Git forbids
+     */
+    public record Result(long pruned, List<String> otherTags, SortedMap<String, String> escapedTags) {}
+
+    private final TreeService service;
+    private final Options options;
+    private final InputListener listener;
+    private final TreeState head;
+    private final SplitPatterns patterns;
+
+    private GitExport(TreeService service, Options options, InputListener listener) {
+        this.service = service;
+        this.options = options;
+        this.listener = listener;
+        this.head = service.head(options.branch);
+        if (TreeState.isPartial(head.commit())) {
+            throw RequestException.forbidden(
+                    "you may read only a part of the tree, and its history needs the right to read /**; ask an admin for that right");
+        }
+        if (options.name != null) {
+            Folder.checkName(options.name);
+        }
+        this.patterns = new SplitPatterns(head.schema(), options.patterns);
+    }
+
+    /**
+     * Writes the stream after its {@link #BEGINNING}. A refusal comes before any output.
+     *
+     * @param protoTexts returns the files of a schema by their names
+     */
+    public static Result run(
+            TreeService service,
+            Options options,
+            Function<Schema, Map<String, String>> protoTexts,
+            InputListener listener,
+            Consumer<String> out) {
+
+        GitExport export = new GitExport(service, options, listener);
+        List<CommitId> commits = export.commits();
+        export.refusePlainSecrets(commits);
+        return export.write(commits, protoTexts, new FastImport(out, options.branch));
+    }
+
+    /** Returns the commits to export, the oldest first. */
+    private List<CommitId> commits() {
+        CommitId first =
+                options.from == null ? null : service.at(options.from).commit().id();
+        List<CommitId> commits = new ArrayList<>();
+        try (Stream<Commit> log = head.log(LogQuery.ALL)) {
+            Iterator<Commit> older = log.iterator();
+            boolean hasFirst = false;
+            while (!hasFirst && older.hasNext()) {
+                CommitId id = older.next().id();
+                commits.add(id);
+                hasFirst = id.equals(first);
+            }
+            if (first != null && !hasFirst) {
+                throw new InputException("--from " + Text.plain(options.from) + " is not in the log of "
+                        + Text.plain(options.branch) + "; name a commit that revtree log lists");
+            }
+        }
+        Collections.reverse(commits);
+        return commits;
+    }
+
+    /** Reads the whole history before any of it is written, since Git keeps the objects even of a failed import. */
+    private void refusePlainSecrets(List<CommitId> commits) {
+        Set<String> secretFields = new HashSet<>(head.schema().secretFields());
+        if (service.ref(RefKind.BRANCH, MAIN) != null) { // the exported branch may still lack its marks
+            secretFields.addAll(service.head(MAIN).schema().secretFields());
+        }
+        if (secretFields.isEmpty()) {
+            return;
+        }
+        FolderHistory history = new FolderHistory(service, patterns::of, options.format);
+        Runnable counter = listener.counter("searched for plain secrets");
+        Map<String, String> plainByFile = new LinkedHashMap<>();
+        int lastPlain = -1;
+        String example = "";
+        PlainSecretSearch search = null;
+        for (int i = 0; i < commits.size(); i++) {
+            TreeState state = service.at(commits.get(i).toString());
+            Step step = history.advance(state);
+            if (search == null || step.isWhole()) {
+                search = new PlainSecretSearch(state.schema(), head.schema(), secretFields);
+                plainByFile.clear();
+            }
+            step.removed().forEach(plainByFile::remove);
+            for (File file : step.written()) {
+                String field = search.find(file);
+                plainByFile.compute(file.name(), (name, old) -> field == null ? null : file.path() + " " + field);
+            }
+            if (!plainByFile.isEmpty()) {
+                lastPlain = i;
+                example = plainByFile.values().iterator().next();
+            }
+            counter.run();
+        }
+        if (lastPlain >= 0) {
+            throw new InputException(
+                    "the history has secrets in plain text, such as " + Text.plain(example) + " in commit "
+                            + Bridge.shortId(commits.get(lastPlain)) + "; nothing was exported. "
+                            + (lastPlain + 1 < commits.size()
+                                    ? "To begin with the first commit after them, add --from "
+                                            + Bridge.shortId(commits.get(lastPlain + 1))
+                                    : "That is the newest commit: mark the field on this branch, or set the value again so that it is sealed"));
+        }
+    }
+
+    private Result write(List<CommitId> commits, Function<Schema, Map<String, String>> protoTexts, FastImport git) {
+        SortedMap<String, Commit> tags = service.refs(RefKind.TAG);
+        Map<CommitId, List<String>> tagsByCommit = new HashMap<>();
+        tags.forEach((name, commit) -> tagsByCommit
+                .computeIfAbsent(commit.id(), id -> new ArrayList<>())
+                .add(name));
+        SortedMap<String, String> escaped = new TreeMap<>();
+        FolderHistory history = new FolderHistory(service, patterns::of, options.format);
+        Runnable counter = listener.counter("of " + commits.size() + " exported");
+        for (CommitId id : commits) {
+            TreeState state = service.at(id.toString());
+            Step step = history.advance(state);
+            git.commit(state.commit());
+            if (step.isWhole()) {
+                git.removeAll();
+                protoTexts
+                        .apply(state.schema())
+                        .forEach((name, text) -> git.write(SCHEMA + "/" + FastImport.fileName(name), text));
+            }
+            step.removed().forEach(name -> git.remove(FOLDER + "/" + name));
+            step.written().forEach(file -> git.write(FOLDER + "/" + file.name(), history.text(file)));
+            String manifest = history.manifest(Objects.requireNonNullElse(options.name, FOLDER));
+            if (manifest != null) {
+                git.write(FOLDER + "/" + Manifest.FILE, manifest);
+            }
+            for (String tag : Objects.requireNonNullElse(tagsByCommit.remove(id), List.<String>of())) {
+                String name = FastImport.refName(tag, tags.keySet());
+                git.tag(name);
+                if (!name.equals(tag)) {
+                    escaped.put(tag, name);
+                }
+            }
+            counter.run();
+        }
+        git.end();
+        long first = options.from == null
+                ? 0
+                : service.at(commits.get(0).toString()).commit().sequence();
+        return new Result(
+                head.commit().sequence() - first + 1 - commits.size(),
+                tagsByCommit.values().stream().flatMap(List::stream).sorted().toList(),
+                escaped);
+    }
+}
