@@ -108,8 +108,8 @@ public final class GitExport {
 
     /** Returns the commits to export, the oldest first. */
     private List<CommitId> commits() {
-        CommitId first =
-                options.from == null ? null : service.at(options.from).commit().id();
+        String from = options.from;
+        CommitId first = from == null ? null : service.at(from).commit().id();
         List<CommitId> commits = new ArrayList<>();
         try (Stream<Commit> log = head.log(LogQuery.ALL)) {
             Iterator<Commit> older = log.iterator();
@@ -119,8 +119,8 @@ public final class GitExport {
                 commits.add(id);
                 hasFirst = id.equals(first);
             }
-            if (first != null && !hasFirst) {
-                throw new InputException("--from " + Text.plain(options.from) + " is not in the log of "
+            if (from != null && !hasFirst) {
+                throw new InputException("--from " + Text.plain(from) + " is not in the log of "
                         + Text.plain(options.branch) + "; name a commit that revtree log lists");
             }
         }
