@@ -122,7 +122,7 @@ part_style() {
     .ci/check-page || status=1
     .ci/check-python || status=1
     shellcheck verify .ci/{run,*.sh,build-release,build-site,check-page,check-python,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
-        benchmarks/{run,compare,dogma,sizes,build.sh} dist/deploy/{ready,revtree} integration-tests/images/get-jdk dist/ansible/inventory || status=1
+        benchmarks/{run,compare,dogma,sizes,build.sh} dist/deploy/{backup,ready,revtree} integration-tests/images/get-jdk dist/ansible/inventory || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
         actionlint || status=1

@@ -8,7 +8,7 @@
   <property name="name" value="revtree-${project.version}"/>
   <selector id="scripts">
     <or>
-      <filename regex="^dist.deploy.(revtree|ready)$"/>
+      <filename regex="^dist.deploy.(revtree|ready|backup)$"/>
       <and>
         <filename name="share/**"/>
         <type type="file"/>
@@ -34,7 +34,7 @@
     </delete>
     <copy todir="${stage}/common">
       <fileset dir="${checkout}" includes="LICENSE *.md docs/** examples/** dist/deploy/** integration-tests/releases/README.md"
-               excludes="**/target/**"/>
+               excludes="**/target/** **/.env"/>
     </copy>
     <copy todir="${stage}/common/share/ansible">
       <fileset dir="${checkout}/dist/ansible" excludes="**/__pycache__/**"/>

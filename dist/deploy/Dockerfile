@@ -3,12 +3,18 @@
 #
 #   docker build -t revtree -f dist/deploy/Dockerfile .
 #
-# The server keeps all history, unless it gets a retention: docker run -e REVTREE_RETENTION=365d revtree
+# Start the server with an access file, as compose.yaml does. The default command has none, so each write token can change the whole tree.
+#
+#   sudo install -D -m 644 dist/deploy/access.yaml /etc/revtree/access/access.yaml
+#   docker run -v revtree:/var/lib/revtree -v /etc/revtree/access:/run/access:ro -p 127.0.0.1:7380:7380 revtree \
+#       serve --listen 0.0.0.0:7380 --behind-proxy --gc --access /run/access/access.yaml
+#
+# The server keeps all history, unless it gets a retention: -e REVTREE_RETENTION=365d
 #
 # A server that reveals secrets gets its key file at run time, never in the image. The file belongs to the user 10001, and has the mode 600.
 # Mount its folder, because revtree rekey replaces the file:
 #
-#   docker run -v /etc/revtree/keys:/run/keys:ro -e REVTREE_KEY_FILE=/run/keys/inventory.key revtree
+#   -v /etc/revtree/keys:/run/keys:ro -e REVTREE_KEY_FILE=/run/keys/inventory.key
 #
 # The base has Java 17 or newer and bash. Nothing runs during the build, so that it makes images for other platforms too.
 ARG BASE=eclipse-temurin:25-jre
