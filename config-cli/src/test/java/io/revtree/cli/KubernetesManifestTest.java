@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts two servers with the arguments of the manifest in docs/operations/server.md, on the loopback address and without a cluster. */
+/** Starts two servers with the arguments of the manifest in dist/deploy/kubernetes, on the loopback address and without a cluster. */
 @Tag("ci")
 class KubernetesManifestTest {
 
@@ -32,16 +32,24 @@ class KubernetesManifestTest {
             String token = cli.run("token", "admin", "--role", "admin", "--tokens", folder + "/tokens")
                     .out()
                     .strip();
-            String[] arguments = shown("args: \\[(.*)]")
+            String limited = cli.run("token", "ci", "--role", "write", "--tokens", folder + "/tokens")
+                    .out()
+                    .strip();
+            String[] arguments = shown("args: \\[([^]]*)]")
                     .get(0)
                     .replace("\"0.0.0.0:7380\"", "127.0.0.1:0")
                     .replace("/run/revtree", folder.toString())
-                    .split(", ", -1);
+                    .replace("/run/access", "../dist/deploy")
+                    .split(",\\s+", -1);
 
             try (RunningCommand first = cli.start(arguments)) {
                 String writer = urlOf(first);
                 try (RunningCommand second = cli.start(arguments)) {
                     String reader = urlOf(second);
+                    cli.with("REVTREE_TOKEN", limited);
+                    assertThat(cli.run("set", "/devices/olt-1", "vlan=7", "--server", writer)
+                                    .err())
+                            .contains("ci may not write");
                     cli.with("REVTREE_TOKEN", token);
                     cli.run("set", "/devices/olt-1", "vlan=7", "--server", writer)
                             .commit();
@@ -60,7 +68,7 @@ class KubernetesManifestTest {
 
     private static List<String> shown(String regex) throws IOException {
         return Pattern.compile(regex)
-                .matcher(Files.readString(Path.of("../docs/operations/server.md")))
+                .matcher(Files.readString(Path.of("../dist/deploy/kubernetes/deployment.yaml")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

@@ -12,20 +12,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An nginx before a server, with the block of the manual. Only its ports and the files for TLS are replaced. */
+/** An nginx before a server, with the configuration of the manual. Only its ports and the files for TLS are replaced. */
 final class Nginx implements AutoCloseable {
 
     static final Path CERTIFICATE =
             Path.of("src/test/resources/io/revtree/server/tls/first.crt").toAbsolutePath();
 
     private static final Path MANUAL = Path.of("../docs/operations/server.md");
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^server \\{ +# nginx$.*?^}$");
+    private static final Pattern BLOCK = Pattern.compile("(?s)```nginx\n(.*?)```");
 
-    private static final String AROUND_BLOCK = """
+    /** Replaces the beginning of the block {@code http}, so that nginx is one process that writes only to its folder. */
+    private static final String HTTP = """
             daemon off;
             master_process off;
             pid nginx.pid;
-            events {}
             http {
                 access_log off;
                 client_body_temp_path .;
@@ -33,8 +33,6 @@ final class Nginx implements AutoCloseable {
                 fastcgi_temp_path .;
                 scgi_temp_path .;
                 uwsgi_temp_path .;
-                BLOCK
-            }
             """;
 
     final URI uri;
@@ -47,7 +45,7 @@ final class Nginx implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             uri = URI.create("https://localhost:" + free.getLocalPort());
         }
-        String block = manual.group()
+        String block = manual.group(1)
                 .replace("listen 443", "listen 127.0.0.1:" + uri.getPort())
                 .replace("127.0.0.1:7380", server.getAuthority())
                 .replace("/etc/ssl/config.example.pem", CERTIFICATE.toString())
@@ -55,7 +53,7 @@ final class Nginx implements AutoCloseable {
                         "/etc/ssl/config.example.key",
                         CERTIFICATE.resolveSibling("first.key").toString());
         assertThat(block).contains("listen 127.0.0.1:").contains("grpc://" + server.getAuthority());
-        Files.writeString(folder.resolve("nginx.conf"), AROUND_BLOCK.replace("BLOCK", block));
+        Files.writeString(folder.resolve("nginx.conf"), block.replace("http {", HTTP));
         Path log = folder.resolve("nginx.log");
         process = new ProcessBuilder(program, "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
                 .redirectErrorStream(true)

@@ -112,15 +112,26 @@ class NginxTest {
         assertThat(walter.attempts("Get", MISSING)).isEqualTo(GrpcClient.ATTEMPTS_MAX);
     }
 
+    /** The defaults allow 128 streams in a channel, and 512 connections in a worker, or 768 on Debian. */
     @Test
-    void aChannelWithManyWatchesGetsEventsAndAnswers() {
+    void manyWatchesGetEventsAndLeaveRoomForOtherRequests() throws Exception {
         WatchRequest request = WatchRequest.newBuilder().setPattern(DEVICE).build();
         List<Iterator<WatchEvent>> watches = new ArrayList<>();
-        for (int i = 0; i < 130; i++) {
+        for (int i = 0; i < 800; i++) {
             watches.add(walter.stream("Watch", request, WatchEvent.getDefaultInstance()));
         }
         watches.forEach(Iterator::next);
 
+        String readyz = nginx.uri + "/readyz";
+        assertThat(programs.run(
+                        Programs.find("curl"),
+                        "-sS",
+                        "--noproxy",
+                        "*",
+                        "--cacert",
+                        Nginx.CERTIFICATE.toString(),
+                        readyz))
+                .isEqualToIgnoringWhitespace("ok");
         CommitResult made = walter.call("Commit", vendor("Fjord"), CommitResult.getDefaultInstance());
 
         for (Iterator<WatchEvent> watch : watches) {

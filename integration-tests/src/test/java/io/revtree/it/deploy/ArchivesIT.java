@@ -91,6 +91,7 @@ class ArchivesIT {
                         .exists());
         assertThat(home.resolve("dist/deploy/revtree")).isExecutable();
         assertThat(home.resolve("dist/deploy/ready")).isExecutable();
+        assertThat(home.resolve("dist/deploy/backup")).isExecutable();
     }
 
     @Test

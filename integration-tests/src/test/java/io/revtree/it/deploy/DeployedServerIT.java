@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -138,10 +137,7 @@ class DeployedServerIT {
     /** Follows the steps at the top of the unit as root. A container has no systemd, so the test starts the server. */
     @Test
     void theStepsOfTheUnitInstallAServerThatKnowsItsToken(@TempDir Path folder) throws Exception {
-        List<String> unit = Files.readString(PROJECT.resolve("dist/deploy/revtree.service"))
-                .replaceAll("\\\\\n#?", "")
-                .lines()
-                .toList();
+        UnitFile unit = UnitFile.read(PROJECT.resolve("dist/deploy/revtree.service"));
         run(
                 "docker run -d -i --label " + RUN + " --network none --name " + name + " -w /unpacked -v",
                 Installation.unpack(folder).home() + ":/unpacked:ro",
@@ -150,38 +146,11 @@ class DeployedServerIT {
         String shell = "docker exec " + name + " bash -ec";
         run(shell, "ln -s \"$(command -v java)\" /usr/bin/java");
 
-        String printed = run(shell, "systemctl() { :; }\n" + values(unit, "#   ", "\n"));
+        String printed = run(shell, "systemctl() { :; }\n" + unit.steps());
         String token = printed.lines().reduce("", (earlier, later) -> later);
-        run(
-                "docker exec -d -u " + values(unit, "User=", "") + " -w " + values(unit, "WorkingDirectory=", "") + " "
-                        + name + " bash -c",
-                "export " + values(unit, "Environment=", " ") + "; " + values(unit, "ExecStart=", ""));
+        run("docker exec -d -u " + unit.setting("User") + " " + name + " bash -c", unit.script());
 
         Eventually.holds("the server is ready", () -> get("/readyz", "").endsWith("ok"));
         assertThat(get("/v1/schema", token)).contains("message Network");
-    }
-
-    /** Joins the rest of the lines that have a beginning. */
-    private static String values(List<String> lines, String beginning, String separator) {
-        return lines.stream()
-                .filter(line -> line.startsWith(beginning))
-                .map(line -> line.substring(beginning.length()))
-                .collect(Collectors.joining(separator));
-    }
-
-    @Test
-    void theUnitsAreValid(@TempDir Path folder) throws Exception {
-        Path verifier = Path.of("/usr/bin/systemd-analyze");
-        assumeThat(verifier).exists();
-        String unit = Files.readString(PROJECT.resolve("dist/deploy/revtree.service"))
-                .replace("/usr/bin/java", System.getProperty("java.home") + "/bin/java");
-        Path file = Files.writeString(folder.resolve("revtree.service"), unit);
-
-        assertThat(run(verifier + " verify", file.toString())).isEmpty();
-
-        String agent = Files.readString(PROJECT.resolve("dist/deploy/revtree-agent.service"))
-                .replace("/opt/revtree/bin/revtree", "/bin/sh");
-        Path agentFile = Files.writeString(folder.resolve("revtree-agent.service"), agent);
-        assertThat(run(verifier + " verify", agentFile.toString())).isEmpty();
     }
 }

@@ -25,12 +25,20 @@ class DeploymentFilesIT {
             Path.of(System.getProperty("basedir", "."), "../dist/deploy").toAbsolutePath();
 
     @ParameterizedTest
-    @ValueSource(strings = {"Dockerfile", "compose.yaml", "revtree.service"})
+    @ValueSource(strings = {"Dockerfile", "compose.yaml", "revtree.service", "kubernetes/deployment.yaml"})
     void aDeploymentKeepsHistoryAndCollectsGarbage(String file) throws IOException {
         assertThat(Files.readString(DEPLOY.resolve(file)).replaceAll("#.*", ""))
                 .contains("--gc")
                 .doesNotContain("--retention")
                 .doesNotContainPattern("RETENTION.*\\d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compose.yaml", "kubernetes/deployment.yaml"})
+    void aContainerGetsTheFolderOfItsAccessFile(String file) throws IOException {
+        assertThat(Files.readString(DEPLOY.resolve(file)).replaceAll("#.*", ""))
+                .contains("--access, /run/access/access.yaml")
+                .containsPattern(":/run/access:ro|mountPath: /run/access,");
     }
 
     @ParameterizedTest
