@@ -165,6 +165,13 @@ public final class ConfigDiff {
                 states.effective(whole()), null, states.schemas.step(), path -> false, Guard.Rollbacks.NONE);
     }
 
+    /** See {@link io.revtree.internal.bridge.Bridge#mayHideHeirs}. */
+    boolean mayHideHeirs(Region readable) {
+        return inherits()
+                && (!schemaChanges().isEmpty()
+                        || states.effective(states.trees.apply(ConfigPath.ROOT)).mayChangeHeirsOutside(readable.set()));
+    }
+
     /** See {@link io.revtree.internal.bridge.Bridge#forEachHeir}. */
     void forEachHeir(Region readable, Consumer<ConfigChange> action) {
         if (!states.schemas.inherits()) {

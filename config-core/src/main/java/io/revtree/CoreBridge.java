@@ -192,6 +192,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public boolean mayHideHeirs(ConfigDiff diff, Region readable) {
+        return diff.mayHideHeirs(readable);
+    }
+
+    @Override
     public boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting) {
         return change instanceof GuardedChange guarded && guarded.mayUncoverSecret(waiting);
     }

@@ -12,6 +12,7 @@ import io.revtree.service.Proposals;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Grant;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.v1.TreeProtos;
 import java.nio.file.Path;
@@ -141,6 +142,28 @@ class HeirChangesTest {
                         .after())
                 .asString()
                 .doesNotContain("swordfish");
+    }
+
+    @Test
+    void anEditOfANodeThatCannotBeALayerWarnsOfNoHiddenHeirs() {
+        TreeService ann = fleet.as("ann", Grant.writing("/hosts/h3"), Grant.reading("/groups/core"));
+
+        assertThat(ann.head("main").write(set("/hosts/h3", "mtu=1"), DRY_RUN).heirs())
+                .isNull();
+        assertThat(reviewed(ann, fleet.propose(set("/hosts/h3", "mtu=null"))))
+                .matches(heirs -> heirs.count() == 1 && !heirs.isPartial());
+    }
+
+    @Test
+    void aReviewDoesNotTellWhetherItsHiddenPartIsALayer() {
+        TreeService ann = fleet.as("ann", Grant.writing("/hosts/h3"), Grant.reading("/groups/core"));
+        for (String hidden : List.of("/groups/vault", "/hosts/x")) {
+            long id = fleet.propose(Write.Edits.of(
+                    new Edit.Update("/hosts/h3", new Patch.Assigned(List.of("note=n"))),
+                    new Edit.Update(hidden, new Patch.Assigned(List.of("mtu=1")))));
+
+            assertThat(reviewed(ann, id)).as(hidden).isEqualTo(new HeirChanges(0, List.of(), true));
+        }
     }
 
     @Test

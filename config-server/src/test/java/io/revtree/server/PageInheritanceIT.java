@@ -307,6 +307,25 @@ class PageInheritanceIT {
     }
 
     @Test
+    void aTeamIsWarnedOfHiddenHeirsOnlyIfItEditsALayer(@TempDir Path folder) throws IOException {
+        try (GuardedNetwork guarded = new GuardedNetwork(folder, store -> PageFleet.create(store, folder))) {
+            guarded.enforce(Map.of("tea", List.of(Grant.writing("/hosts/edge-2", "/groups/**", "/defaults"))));
+            try (Browser tea = guarded.logIn("tea", Role.WRITE, "/tree/hosts/edge-2?edit=1")) {
+                tea.fill("mtu", "1400");
+                tea.preview();
+                assertThat(tea.find("dialog .heir-changes", "1500").getText()).doesNotContain("may change too");
+                tea.commit();
+
+                tea.go("/tree/defaults?edit=1");
+                tea.fill("mtu", "1300");
+                tea.preview();
+                tea.find("dialog .heir-changes", "may change too");
+                tea.commit();
+            }
+        }
+    }
+
+    @Test
     void aTreeWithoutInheritanceAsksForNone() {
         try (ServedNetwork plain = new ServedNetwork();
                 Browser browser = Browser.open(plain.server)) {

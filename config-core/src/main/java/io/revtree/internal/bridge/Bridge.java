@@ -327,6 +327,9 @@ public interface Bridge {
     /** Passes on the effective change of each heir that a caller may read with all its layers, in path order. That of an added heir is an update, from its own values to its effective ones. */
     void forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action);
 
+    /** Returns whether the schema lets the readable part of a difference change heirs that {@link #forEachHeir} leaves out. */
+    boolean mayHideHeirs(ConfigDiff diff, Region readable);
+
     /** Returns whether a node may inherit another secret after a change, once one of some waiting changes is rolled back. */
     boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting);
 

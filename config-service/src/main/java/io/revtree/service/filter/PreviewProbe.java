@@ -12,11 +12,22 @@ public final class PreviewProbe {
 
     private final ConfigRoot root;
     private final ReadFilter filter;
+    private final boolean isReview;
     private volatile Bridge.@Nullable PreviewedCommit last;
 
     public PreviewProbe(ConfigRoot root, ReadFilter filter) {
+        this(root, filter, false);
+    }
+
+    private PreviewProbe(ConfigRoot root, ReadFilter filter, boolean isReview) {
         this.root = root;
         this.filter = filter;
+        this.isReview = isReview;
+    }
+
+    /** Returns the observer of a proposal's trial merge. */
+    public static PreviewProbe ofReview(ConfigRoot root, ReadFilter filter) {
+        return new PreviewProbe(root, filter, true);
     }
 
     /** Returns the options that the write must have. */
@@ -38,6 +49,6 @@ public final class PreviewProbe {
         ConfigDiff inheriting = outcome.changes().isEmpty() || !commit.inherits() ? null : commit.diff();
         return outcome.reaching(commit.count(
                         filter.permit().readable(), outcome.changes().moves()))
-                .passingOn(inheriting == null ? null : filter.heirs(inheriting));
+                .passingOn(inheriting == null ? null : filter.heirs(inheriting, isReview));
     }
 }

@@ -67,8 +67,12 @@ public final class ReadFilter {
         return hides() ? PagedList.filter(all, change -> mayRead(state, change.path())) : all;
     }
 
-    /** Returns the changes of the heirs that are readable with their layers, in a tree with inheritance; null if there is nothing to tell. */
-    public @Nullable HeirChanges heirs(ConfigDiff whole) {
+    /**
+     * Returns the changes of the heirs that are readable with their layers, in a tree with inheritance; null if there is nothing to tell.
+     *
+     * @param isReview whether the caller is told if the change has hidden parts, any of which could be a layer
+     */
+    public @Nullable HeirChanges heirs(ConfigDiff whole, boolean isReview) {
         HeirGrouping groups = new HeirGrouping(change -> Bridge.leaves(
                 root.schemaOf(Objects.requireNonNull(change.after()).getDescriptorForType()), change));
         Bridge.CORE.forEachHeir(whole, readable, change -> {
@@ -77,8 +81,10 @@ public final class ReadFilter {
             }
         });
         // The news that a hidden heir changes would confirm a guess of its values, so the answer goes by the rights
-        // alone.
-        return groups.result(!permit.readsAll());
+        // and the schema.
+        return groups.result(!permit.readsAll()
+                && ((isReview && whole.firstChange(Region.ALL, readable) != null)
+                        || Bridge.CORE.mayHideHeirs(whole, readable)));
     }
 
     /** Returns whether the caller may read the own fields of a node, or all of a container. */

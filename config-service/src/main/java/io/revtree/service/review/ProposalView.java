@@ -113,7 +113,7 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
                 diff.head(),
                 diff.base(),
                 diff.preview(filter, changesMax)
-                        .passingOn(whole != null && Bridge.CORE.inherits(whole) ? filter.heirs(whole) : null),
+                        .passingOn(whole != null && Bridge.CORE.inherits(whole) ? filter.heirs(whole, true) : null),
                 whole != null && !isAllReadable(),
                 entry.getApprovalsList().stream()
                         .map(each -> StoredProposals.approval(

@@ -87,7 +87,7 @@ final class TrialMerge {
         this.filter = filter;
         this.permit = view.permit();
         this.view = view;
-        this.probe = new PreviewProbe(root, filter);
+        this.probe = PreviewProbe.ofReview(root, filter);
         this.entry = view.entry();
         CommitId head = view.diff().head();
         Commit target = root.findBranch(entry.getInto());

@@ -8,6 +8,7 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.NodeWalk;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,22 @@ public record EffectiveChange(
                 || (place.isIn(set)
                         && Stream.concat(Stream.ofNullable(heirBefore(place)), Stream.ofNullable(heirAfter(place)))
                                 .allMatch(heir -> heir.isReadableIn(set)));
+    }
+
+    /**
+     * Returns whether the edits of the nodes in a set could change an heir that is outside of it, or has a layer outside of it. The answer
+     * follows from the schema and these edits, so it does not tell whether there is such an heir.
+     */
+    public boolean mayChangeHeirsOutside(NodeSet set) {
+        AtomicBoolean may = new AtomicBoolean();
+        new NodeWalk(after.context().rootType(), type -> true).between(before, after, pair -> {
+            if (!may.get() && pair.place().isIn(set)) {
+                may.set(Stream.concat(Stream.ofNullable(layersBefore), Stream.ofNullable(layersAfter))
+                        .anyMatch(layers -> layers.changesInheritance(pair)
+                                && (layers.canBeLayer(pair.place()) || !isReadableIn(pair.place(), set))));
+            }
+        });
+        return may.get();
     }
 
     /** Passes on the heirs whose values or layers may differ, with their effective fields, in path order. */
