@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** A review across teams on the page: the paths that wait, and the comments. */
 class PageCommentsIT {
@@ -75,6 +76,35 @@ class PageCommentsIT {
     }
 
     @Test
+    void webAddressesBecomeLinksAndTheTextStays() throws IOException {
+        String text = """
+                See https://wiki.example/VLAN_(business), (http://a.example/x?y=1&z=2). Or [this](https://b.example/)!
+                <a href="https://c.example">ticket</a> https://d.example/\u202egpj.exe
+                javascript:alert(1) ftp://e.example xhttps://f.example https://bank.example@evil.example https://.""";
+        service.as("Cleo").proposals().comment(1, text, null);
+        service.as("Anna").proposals().reject(1, "As agreed in https://g.example/7.");
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            WebElement comment = ben.find(".comments pre");
+            assertThat(comment.getText()).isEqualTo(text.replace("\u202e", "\\u202e"));
+            assertThat(ben.all(".comments pre a, .reason a"))
+                    .allMatch(link -> link.getText().equals(link.getDomAttribute("href")))
+                    .allMatch(link -> "noopener noreferrer".equals(link.getDomAttribute("rel")))
+                    .extracting(WebElement::getText)
+                    .containsExactly(
+                            "https://wiki.example/VLAN_(business)",
+                            "http://a.example/x?y=1&z=2",
+                            "https://b.example/",
+                            "https://c.example",
+                            "https://d.example/",
+                            "https://g.example/7");
+            comment.sendKeys(Keys.TAB);
+            assertThat(ben.focused().getText()).startsWith("https://wiki.example");
+            assertThat(ben.violations()).isEmpty();
+            assertThat(ben.violationsInTheDark()).isEmpty();
+        }
+    }
+
+    @Test
     void aTeamApprovesItsPartAndADiffStaysText() throws IOException {
         network.tokens.add("Cleo", Role.WRITE);
         service.as("Cleo").proposals().comment(1, "Please move olt-02 too.", null);
@@ -82,12 +112,12 @@ class PageCommentsIT {
         service.as("ci").proposals().comment(1, DIFF, null);
         try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
             ben.resize(1100, 940);
-            ben.find(".unapproved li", "token:Ben");
+            ben.find(".unapproved li", "Waits for ci and 1 approval from Ben");
             ben.find("button.main", "Approve").click();
             ben.find(".verdict", "Needs more approvals");
-            assertThat(ben.find(".unapproved li", "token:Cleo").getText())
-                    .contains("token:ci", "olt-02")
-                    .doesNotContain("olt-01");
+            assertThat(ben.find(".unapproved li", "ci and 1 approval from Cleo").getText())
+                    .contains("olt-02")
+                    .doesNotContain("olt-01", "token:");
             assertThat(ben.all("main button.main")).isEmpty();
             assertThat(ben.find(".comments li", "on an earlier change").getText())
                     .contains("Cleo");

@@ -14,6 +14,7 @@ import io.revtree.reconciler.Target;
 import io.revtree.reconciler.WaveCheck;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Protection;
+import io.revtree.service.root.RootService;
 import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 /** The page shows whether changes have arrived at the targets of a real reconciler, and lets operators retry and pause. */
@@ -173,8 +175,7 @@ class PageReconcilersIT {
 
             logIn(browser, Role.READ, "/log");
             browser.find(".log li:first-child .mark", "applied");
-            assertThat(browser.find(".log li:first-child").getText())
-                    .containsPattern("Rollback of \\w{12}: rolled back by ");
+            assertThat(browser.find(".log li:first-child").getText()).containsPattern("Rollback of \\w{12} by ");
             browser.find(".log li:nth-child(2) .mark", "rolled back");
             assertThat(browser.violations()).isEmpty();
 
@@ -210,7 +211,7 @@ class PageReconcilersIT {
             assertThat(error.getText()).isEqualTo(MARKUP);
 
             browser.find("button", "Pause").click();
-            browser.find(".reconciler .warning", "Anna");
+            assertThat(browser.find(".reconciler .warning", "Anna").getText()).doesNotContain("revtree");
             browser.find(".warning", "push is paused");
             faults.clear();
             browser.find("button", "Retry all").click();
@@ -221,6 +222,7 @@ class PageReconcilersIT {
             push.stop(Duration.ZERO);
             root.remove(SECOND);
             browser.find(".warning", "No instance of push is running");
+            browser.find(".reconciler .warning .command", "revtree reconcile --forget push");
             browser.find(".pending-targets a", SECOND).click();
             browser.find(".delivery", "removed from the tree");
             browser.find(".delivery", "waits for an instance");
@@ -252,6 +254,11 @@ class PageReconcilersIT {
             logIn(browser, Role.ADMIN, "/reconcilers");
             browser.find(".waves [aria-current]", "waits for the check");
             browser.find(".pending-targets", "waits for its wave");
+            browser.find(".rollout", "targets waiting for a wave");
+            assertThat(browser.find(".policy").getText())
+                    .isEqualTo("A change goes to 1 target, then to 30% of the targets, then to all."
+                            + " A check must pass after each wave. The first failure halts a roll-out."
+                            + " A wave times out after 10 min.");
 
             browser.find("button", "Stop").click();
             browser.find(".waves .halted", "stopped by Anna");
@@ -423,7 +430,7 @@ class PageReconcilersIT {
                 }
             }
             try (Browser paul = guarded.logIn("paul", Role.WRITE, place)) {
-                paul.find(".reconciler .warning", "seeing why needs the right steer");
+                paul.find(".reconciler .warning", "Seeing why needs the right steer.");
                 assertThat(paul.all(".halt")).isEmpty();
             }
             try (Browser anna = guarded.logIn("anna", Role.WRITE, place)) {
@@ -454,6 +461,81 @@ class PageReconcilersIT {
                 duty.find("dialog button", "Pass the wave").click();
                 duty.awaitGone(".halt");
             }
+        }
+    }
+
+    @Test
+    void anotherTeamsReconcilerIsNotShownAsApplied(@TempDir Path folder) throws Exception {
+        try (GuardedNetwork guarded = new GuardedNetwork(folder);
+                Reconciler push = startWithWaves(guarded.root, "main")) {
+            guarded.enforce(Map.of("otto", List.of(Grant.reading("/adapters/**"))));
+            try (Browser otto = guarded.logIn("otto", Role.READ, "/reconcilers?name=" + push.name())) {
+                otto.find(".counts", "It has no targets in your part of the tree.");
+                assertThat(otto.all("main .mark, main progress")).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void aPhoneShowsTheValuesOfADeviceDespiteAllAlarms(@TempDir Path folder) throws Exception {
+        try (GuardedNetwork guarded = new GuardedNetwork(folder);
+                Reconciler push = startWithWaves(guarded.root, "main")) {
+            ConfigRoot tree = guarded.root;
+            CommitOptions waiting = CommitOptions.standard().confirmWithin(Duration.ofHours(2));
+            for (int i = 0; i < 3; i++) {
+                tree.with(waiting).setField("/adapters/xgs", "vendor", "Lumen");
+                tree.confirmations().rollback("main");
+                tree.branch("plan-" + i, "main").setField(FIRST, "model", "G" + i);
+                new RootService(tree, false).as("Ben").proposals().propose("plan-" + i, null, "Replace it", null);
+            }
+            tree.with(waiting).setField("/adapters/xgs", "vendor", "Lumen");
+            commitTwoSuspects(tree, "main");
+            guarded.enforce(
+                    Map.of("anna", List.of(Grant.writing("/**"))), new Protection("main", List.of("/devices/**"), 1));
+            try (Browser anna = guarded.logIn("anna", Role.WRITE, "/tree" + FIRST)) {
+                anna.find(".delivery samp", MARKUP);
+                anna.usePhone();
+                anna.find(".deadlines", "3 rolled back");
+                anna.find(".notices summary", "3 proposals");
+                WebElement halt = anna.find(".bars summary", push.name() + " is halted");
+                WebElement failure = anna.find(".notices summary", "failed");
+                anna.awaitGone(".phone-fold[open]");
+
+                Rectangle second =
+                        anna.find("table.fields tbody tr:nth-child(2)").getRect();
+                assertThat(second.getY() + second.getHeight())
+                        .isLessThan(Integer.parseInt(anna.run("return innerHeight")));
+                assertThat(anna.violations()).isEmpty();
+                assertThat(anna.violationsInTheDark()).isEmpty();
+
+                failure.sendKeys(Keys.ENTER);
+                anna.find(".delivery samp", MARKUP);
+                halt.click();
+                anna.find(".warning a", "See the remedies");
+            }
+        }
+    }
+
+    @Test
+    void aRefusedCommitIsNamedWithoutItsWholeId() throws Exception {
+        try (Reconciler push = start();
+                Browser browser = Browser.open(network.server)) {
+            setVlan(SECOND, 300);
+            String id = root.head().commit().id().toString();
+            root.revert(id);
+            faults.put(FIRST, new PermanentFailure("refused"));
+            root.with(CommitOptions.standard().deadline(new Deadline(Duration.ofHours(1), push.name())))
+                    .setField(FIRST, "vlan", 4010);
+            logIn(browser, Role.READ, "/log");
+
+            browser.find(".deadline", "Rolled back: push could not apply it to " + FIRST);
+            browser.find(".log .commit", ": push could not apply it");
+            browser.find(".log .commit", "revert " + id.substring(0, 12));
+            assertThat(browser.find("body").getText()).doesNotContain(id);
+
+            browser.usePhone();
+            browser.find(".deadlines", "1 commit rolled back");
+            assertThat(browser.find(".deadline").isDisplayed()).isFalse();
         }
     }
 

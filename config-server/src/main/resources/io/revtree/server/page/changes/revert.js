@@ -1,4 +1,5 @@
 // Reverting whole commits.
+import {withShortIds} from '../data/messages.js';
 import {withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 
@@ -13,7 +14,7 @@ export function revert(page, commits) {
   return page.preview({
     title: ids.length === 1 ? 'Revert this commit' : `Revert ${ids.length} commits`,
     action: 'Revert',
-    message: subject ? `Revert "${subject}"` : `Revert ${ids.map((id) => places.revision(id)).join(' ')}`,
+    message: subject ? `Revert "${withShortIds(subject)}"` : `Revert ${ids.map((id) => places.revision(id)).join(' ')}`,
     sides: ['what is there', 'what was before'],
     request: () => ({url: withQuery('/v1/revert', {rev: ids})}),
   });

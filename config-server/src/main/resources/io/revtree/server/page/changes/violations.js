@@ -4,6 +4,7 @@ import {grouped} from '../data/grouped.js';
 import {withoutSealed} from '../data/sealed.js';
 import {number} from '../data/texts.js';
 import * as places from '../client/places.js';
+import {withCommands} from '../widgets/sentences.js';
 import {changedFields, changes} from './changes.js';
 
 /**
@@ -32,7 +33,7 @@ export function list(violations, placeOf = () => nothing) {
     html`<li>
       ${placeOf(one)} ${one.field ? html`<b><bdi>${one.field}</bdi></b>` : nothing}
       ${one.value === undefined ? nothing : html`${one.field ? '= ' : ''}<code><bdi>${withoutSealed(one.value)}</bdi></code>`}
-      <span>${one.message}</span> <small>${one.rule}</small>
+      <span>${withCommands(one.message)}</span> <small>${one.rule}</small>
     </li>`;
   return violations.length
     ? html`<ul class="violations">

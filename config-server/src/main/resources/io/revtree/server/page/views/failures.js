@@ -1,6 +1,7 @@
 // Views for a place that cannot be shown.
 import {html, nothing} from '../lit/lit-html.js';
 import * as places from '../client/places.js';
+import {readable} from '../widgets/sentences.js';
 
 /** @import {Problem} from '../client/api.js' */
 
@@ -8,7 +9,7 @@ import * as places from '../client/places.js';
 const deadEnd = (heading, reason) =>
   html`<div class="panel blank">
     <h1 tabindex="-1">${heading}</h1>
-    <p role="alert">${reason}</p>
+    <p role="alert">${readable(reason)}</p>
     <p><a class="button" href=${places.href('/')}>Go to the top of the tree</a></p>
   </div>`;
 
@@ -22,7 +23,7 @@ export const failure = (problem) => ({
   content: problem.isPassing
     ? html`<div class="panel blank">
         <h1 tabindex="-1">The tree cannot be read now</h1>
-        <p role="alert">${problem.message}</p>
+        <p role="alert">${readable(problem.message)}</p>
         <p class="note">Trying again until it can. Nothing needs to be done here.</p>
       </div>`
     : deadEnd(problem.status === 403 ? 'You may not see this' : 'This cannot be shown', problem.message),

@@ -4,6 +4,7 @@ import {asProblem, get} from '../client/api.js';
 import * as places from '../client/places.js';
 import {mayWriteAll} from '../client/rights.js';
 import {copy, entered, problemLine, submitted} from '../widgets/dom.js';
+import {withLinks} from '../widgets/links.js';
 import {commitLink, exactTime, firstLine, HIDDEN_COMMIT, isHidden, time} from '../widgets/values.js';
 import {changes} from '../changes/changes.js';
 import {summary} from '../changes/steps.js';
@@ -45,7 +46,8 @@ export async function commitView(page, url) {
   /** @type {Commit & Partial<Changes>} */
   const commit = await get(`/v1/commits/${places.route(url).split('/')[2]}`);
   const title = firstLine(commit);
-  const rest = commit.message.split('\n').slice(1).join('\n').trim();
+  const [subject, ...body] = commit.message.split('\n');
+  const rest = body.join('\n').trim();
 
   const untitled = isHidden(commit)
     ? HIDDEN_COMMIT
@@ -63,7 +65,7 @@ export async function commitView(page, url) {
         <a href=${places.link('/log')}>history</a> <span>/</span> <b>${places.revision(commit.id)}</b>
       </p>
       <div class="head">
-        <h1 tabindex="-1"><bdi>${title || untitled}</bdi></h1>
+        <h1 tabindex="-1" title=${title === subject ? nothing : subject}><bdi>${title || untitled}</bdi></h1>
         <div class="actions">
           ${mayUndo ? html`<button @click=${page.action(() => revert(page, [commit]))}>Revert</button>` : nothing}
           <a class="button" href=${places.href('/', commit.id)}>The tree at this commit</a>
@@ -73,7 +75,7 @@ export async function commitView(page, url) {
         ${isHidden(commit) ? nothing : html`<b>${commit.author}</b> ${time(commit.time)} <span class="note">${exactTime(commit.time)}</span>`}
         ${commitId(commit)} ${landingMark(commit)}
       </p>
-      ${rest ? html`<p class="value">${rest}</p>` : nothing} ${await commitStatus(commit)}
+      ${rest ? html`<p class="value">${withLinks(rest)}</p>` : nothing} ${await commitStatus(commit)}
       ${
         isHidden(commit)
           ? html`<p class="panel empty">Its author, its message and its changes are hidden from you.</p>`

@@ -148,7 +148,8 @@ async function node(page, url, seen, isUpdate) {
         }
       </div>
     </div>
-    ${past(page, seen, !now)} ${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}
+    ${past(page, seen, !now)}
+    <div class="notices">${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}</div>
     ${layerList(inheritance, at)}
     ${
       isRenamed
@@ -216,7 +217,7 @@ async function missing(page, seen) {
     <div class="head">
       <h1 tabindex="-1"><bdi>${places.title(path)}</bdi></h1>
     </div>
-    ${awaitedProposals(page, seen)} ${await placeStatus(page, seen)}
+    <div class="notices">${awaitedProposals(page, seen)} ${await placeStatus(page, seen)}</div>
     <div class="panel blank">
       ${
         before

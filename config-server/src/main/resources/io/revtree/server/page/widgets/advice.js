@@ -1,10 +1,11 @@
 // The server's warnings about a write.
 import {html, nothing} from '../lit/lit-html.js';
+import {withCommands} from './sentences.js';
 
 /** @param {Advice} advice */
 const warning = ({code, text, command}) =>
   html`<li>
-    <p><b>Warning:</b> <bdi>${text}</bdi> <small>${code}</small></p>
+    <p><b>Warning:</b> <bdi>${withCommands(text)}</bdi> <small>${code}</small></p>
     ${command ? html`<code>revtree ${command}</code>` : nothing}
   </li>`;
 

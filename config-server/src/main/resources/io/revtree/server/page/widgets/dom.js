@@ -1,5 +1,6 @@
 // Access to the elements of the page, with their types, and the common parts of forms and dialogs.
-import {html, nothing} from '../lit/lit-html.js';
+import {html, nothing, render} from '../lit/lit-html.js';
+import {readable} from './sentences.js';
 
 /**
  * Returns the first element of a selector.
@@ -42,7 +43,11 @@ export const entered = (form, name) => String(new FormData(form).get(name)).trim
  * @param {HTMLFormElement} form
  * @param {string} text
  */
-export const report = (form, text) => element('output', form)?.replaceChildren(text);
+export function report(form, text) {
+  const content = document.createElement('span');
+  render(readable(text), content);
+  element('output', form)?.replaceChildren(text && content);
+}
 
 /**
  * Copies a text. Without HTTPS, a browser has no clipboard for scripts, and copies only what is selected.
@@ -62,7 +67,8 @@ export async function copy(button, shown = button) {
 }
 
 /** @param {string | undefined} message */
-export const problemLine = (message) => (message ? html`<p class="problem" role="alert">${message}</p>` : nothing);
+export const problemLine = (message) =>
+  message ? html`<p class="problem" role="alert">${readable(message)}</p>` : nothing;
 
 /**
  * Adds a dialog to the document, until it is closed.

@@ -1,6 +1,7 @@
 // The message after an action. It outlasts the move to another place that often follows.
 import {html, nothing, render} from '../lit/lit-html.js';
 import * as places from '../client/places.js';
+import {withCommands} from './sentences.js';
 import {firstLine} from './values.js';
 
 const SHOWN_MILLIS = 8000;
@@ -37,7 +38,7 @@ export function toastFailure(title, fault) {
   clearTimeout(timer);
   render(
     html`<p class="toast failed">
-      <span><bdi>${title}</bdi>: ${fault}</span>
+      <span><bdi>${title}</bdi>: ${withCommands(fault)}</span>
       <button class="small" @click=${() => render(nothing, toasts)}>Dismiss</button>
     </p>`,
     toasts,

@@ -1,6 +1,7 @@
 // How values, times and commits are shown in a line.
 import {html, nothing} from '../lit/lit-html.js';
 import {toJson} from '../data/json.js';
+import {rollbackReason, withShortIds} from '../data/messages.js';
 import {isNested, summaryOf, typeOf} from '../data/outline.js';
 import {isSealed, SEALED, withoutSealed} from '../data/sealed.js';
 import {distinct} from '../data/texts.js';
@@ -101,7 +102,9 @@ const ROLLBACK_MARK = '7e74616b6562616b';
  */
 export function firstLine({message, transaction}) {
   const [line] = message.split('\n');
-  return transaction.startsWith(ROLLBACK_MARK) ? line.replace(/^(.*): (\w{12})\w{52}$/, 'Rollback of $2: $1') : line;
+  const [, reason, id] = (transaction.startsWith(ROLLBACK_MARK) && line.match(/^(.*): (\w{12})\w{52}$/)) || [];
+  if (!id) return withShortIds(line);
+  return `Rollback of ${id}${reason.startsWith('rolled back by ') ? reason.slice('rolled back'.length) : `: ${rollbackReason(reason)}`}`;
 }
 
 export const HIDDEN_COMMIT = 'A commit that you may not read';

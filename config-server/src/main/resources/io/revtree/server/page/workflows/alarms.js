@@ -1,4 +1,5 @@
 // The states that need a person, on all branches. The tab's title and the overview's verdict name the same ones.
+import {pauseReason, withoutCommands} from '../data/messages.js';
 import {number, some} from '../data/texts.js';
 import {deadlineNews} from './deadlines.js';
 import {status} from './status.js';
@@ -9,15 +10,15 @@ import {status} from './status.js';
  */
 export const stoppages = ({name, instance, problem, paused, rollouts}) =>
   [
-    {words: `${name} cannot work`, why: problem ?? ''},
+    {words: `${name} cannot work`, why: withoutCommands(problem ?? '')},
     {
       words: `${name} is not running`,
       why: instance ? '' : 'changes do not reach its targets until an instance is started',
     },
-    {words: `${name} is paused`, why: paused ?? ''},
+    {words: `${name} is paused`, why: pauseReason(paused ?? '')},
     {
       words: `a roll-out of ${name} is halted`,
-      why: rollouts?.halts.map(({title}) => `halted ${title}`).join('; ') || (rollouts?.halted ?? ''),
+      why: rollouts?.halts.map(({title}) => `halted ${title}`).join('; ') || withoutCommands(rollouts?.halted ?? ''),
       isExplained: !!rollouts?.halts.length,
     },
   ].filter(({why}) => why);

@@ -3,6 +3,7 @@ import {html, nothing, render} from '../lit/lit-html.js';
 import {some} from '../data/texts.js';
 import {asProblem, get} from '../client/api.js';
 import * as places from '../client/places.js';
+import {phoneFold} from '../widgets/phone-fold.js';
 import {hrefOf, stateMark, titleOf} from './proposals.js';
 
 const SHOWN_MAX = 3;
@@ -38,7 +39,8 @@ class AwaitedProposals extends HTMLElement {
     const own = proposals.filter(({into}) => into === this.branch);
     const more = own.length - SHOWN_MAX;
     const link = html`<p><a href=${places.link('/proposals', {branch: ''})}>${some(more, 'more proposal')}</a></p>`;
-    render([own.slice(0, SHOWN_MAX).map(note), more > 0 ? link : nothing], this);
+    const notes = [own.slice(0, SHOWN_MAX).map(note), more > 0 ? link : nothing];
+    render(own.length ? phoneFold(some(own.length, 'proposal'), notes, 'informs') : nothing, this);
   }
 }
 

@@ -1,8 +1,9 @@
-// The comments on a proposal, and the form that adds one. A comment is text, whatever markup it has.
+// The comments on a proposal, and the form that adds one. A comment is text, whatever markup it has; only its web addresses become links.
 import {html, nothing} from '../lit/lit-html.js';
 import {some} from '../data/texts.js';
 import {asProblem, send, withQuery} from '../client/api.js';
 import {element} from '../widgets/dom.js';
+import {withLinks} from '../widgets/links.js';
 import {time} from '../widgets/values.js';
 
 /** Indentation, columns or the marks of a diff, which need a font of fixed width and unbroken lines. */
@@ -25,7 +26,7 @@ const entry = ({author, time: when, change_id, outdated, shared, text}) =>
       ${outdated ? html`<span class="earlier">on an earlier change</span>` : nothing}
       ${change_id ? html`<code class="facts" title=${change_id}>${change_id.slice(0, 12)}</code>` : nothing}
     </p>
-    <pre class=${PREFORMATTED.test(text) ? 'fixed' : 'prose'} tabindex="0">${text}</pre>
+    <pre class=${PREFORMATTED.test(text) ? 'fixed' : 'prose'} tabindex="0">${withLinks(text)}</pre>
   </li>`;
 
 /**

@@ -1,11 +1,13 @@
 // The banner of the commits that wait for a confirmation, on all branches. It is polled, and drawn apart from the view. The time
 // is counted by the browser's monotonic clock, so it runs on while the server cannot be reached.
 import {html, nothing, render} from '../lit/lit-html.js';
-import {withoutColours} from '../data/texts.js';
+import {rollbackReason, withShortIds} from '../data/messages.js';
+import {some, withoutColours} from '../data/texts.js';
 import {asProblem, ifFound, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {element, refocus} from '../widgets/dom.js';
 import '../widgets/keyed-list.js';
+import {readable} from '../widgets/sentences.js';
 import {byline, readLandings} from './byline.js';
 import {dismiss, isDismissed} from './dismissed.js';
 import {drawAll} from './status.js';
@@ -55,7 +57,7 @@ let isPolling = false;
 let nextPoll = 0;
 let lastPoll = -Infinity;
 
-/** Whether a narrow screen shows each of several rows. */
+/** Whether a narrow screen shows each row. */
 let isUnfolded = false;
 
 /** The last event, for screen readers. The countdown is not spoken. */
@@ -83,7 +85,7 @@ export const deadlineNews = () => ({
 });
 
 /** @param {Deadline} status */
-const nameOf = ({subject, commit}) => subject || places.revision(commit);
+const nameOf = ({subject, commit}) => withShortIds(subject) || places.revision(commit);
 
 /** @type {(method: string, route: string, rev?: string) => Promise<any>} */
 const ask = (method, route, rev) => send(method, withQuery(route, {rev}), {patienceMillis: PATIENCE_MILLIS});
@@ -209,7 +211,7 @@ function clock(seconds) {
 const outcome = ({state, reason = ''}) =>
   state === 'CONFIRMED' || reason.startsWith('rolled back by ')
     ? reason.replace(/^./, (first) => first.toUpperCase())
-    : `Rolled back: ${withoutColours(reason)}`;
+    : `Rolled back: ${rollbackReason(withoutColours(reason))}`;
 
 /** @param {Row} row */
 const secondsLeft = ({status, since}) => Math.max(0, Math.ceil(status.left - (performance.now() - since) / 1000));
@@ -230,7 +232,7 @@ function verdict(row) {
     case 'CONFIRMING':
       return ['', 'Confirmed; the merge commit is still to be made'];
     case 'TAKING_BACK':
-      return ['overdue', `Being rolled back: ${withoutColours(status.reason ?? '')}`];
+      return ['overdue', `Being rolled back: ${rollbackReason(withoutColours(status.reason ?? ''))}`];
     default:
       return left > 0
         ? ['', html`<span role="timer">${clock(left)}</span> left to confirm`]
@@ -288,17 +290,22 @@ function line(row) {
       ${status.reconciler && status.state === 'WAITING' ? html`<span><bdi>${status.reconciler}</bdi> confirms it once it is applied.</span>` : nothing}
     </p>
     <span class="actions">${actions(status)}</span>
-    ${problem ? html`<p class="problem" role="alert"><bdi>${problem}</bdi></p>` : nothing}
+    ${problem ? html`<p class="problem" role="alert"><bdi>${readable(problem)}</bdi></p>` : nothing}
   </div>`;
 }
 
-/** Shows the line above several rows, which stands for them on a narrow screen. */
-function overview() {
+/**
+ * Shows the line that stands for the rows on a narrow screen. A single row stays in view, unless it is a rollback, whose reason can be long.
+ * @param {number} rowCount
+ */
+function overview(rowCount) {
+  const {takenBack, overdue} = deadlineNews();
+  if (rowCount < 2 && !takenBack) return nothing;
   const waiting = open();
   /** @type {(state: Deadline['state'], words: string) => string} */
   const ended = (state, words) => {
     const {length} = [...rows.values()].filter(({status}) => status.state === state);
-    return length ? `${length} ${words}` : '';
+    return length ? `${waiting.length ? length : some(length, 'commit')} ${words}` : '';
   };
   const parts = [
     waiting.length &&
@@ -310,7 +317,9 @@ function overview() {
     isUnfolded = !isUnfolded;
     draw();
   };
-  return html`<p class="count ${isUnfolded ? '' : 'folded'}">
+  return html`<p
+    class="count ${isUnfolded ? '' : 'folded'} ${rowCount < 2 ? 'single' : ''} ${takenBack || overdue ? 'grave' : ''}"
+  >
     ${parts.filter(Boolean).join(' · ')}
     <button class="small" aria-expanded=${isUnfolded} @click=${toggle}>${isUnfolded ? 'Hide' : 'Show'}</button>
   </p>`;
@@ -353,7 +362,7 @@ function draw() {
       ${
         rows.size
           ? html`<section aria-label="Commits with a deadline" tabindex="0">
-              ${isUnreachable && open().length ? away : nothing} ${banner.size > 1 ? overview() : nothing}
+              ${isUnreachable && open().length ? away : nothing} ${overview(banner.size)}
               <keyed-list role="list" .items=${banner}></keyed-list>
             </section>`
           : nothing

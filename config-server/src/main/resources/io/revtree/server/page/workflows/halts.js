@@ -1,9 +1,11 @@
 // The halts of a reconciler: the failure, the suspect commits, the changes that wait, and the remedies that the server has chosen.
 import {html, nothing} from '../lit/lit-html.js';
+import {withShortIds} from '../data/messages.js';
 import {number, some, withoutColours} from '../data/texts.js';
 import {get, ifFound} from '../client/api.js';
 import * as places from '../client/places.js';
 import {mayWriteAll} from '../client/rights.js';
+import {sentences} from '../widgets/sentences.js';
 import {revert} from '../changes/revert.js';
 import {rollbackButton} from './deadlines.js';
 import {status} from './status.js';
@@ -106,7 +108,7 @@ function commitList(commits, onBranch) {
   const line = ({commit, author, subject, paths, has_more_paths}) =>
     html`<p class="summary">
       <a href=${places.link(`/commit/${commit}`, onBranch)}><code>${places.revision(commit)}</code></a>
-      <bdi>${subject}</bdi>
+      <bdi>${withShortIds(subject)}</bdi>
       <span class="facts"
         >${author ? html`by <bdi>${author}</bdi>` : nothing}${author && paths.length ? ' · ' : nothing}${listed(paths, (path) => html`<bdi>${path}</bdi>`)}${has_more_paths ? ', …' : nothing}</span
       >
@@ -175,7 +177,7 @@ function explanation(page, reconciler, halt, allowed) {
       ${row(suspects.length > 1 ? 'Suspects' : 'Suspect', suspects.length, commitList(suspects, onBranch))}
       ${row('Earlier suspects', passed_before.length, commitList(passed_before, onBranch))}
       ${row('Held', held || held_places.length || held_commits.length, waiting(halt, onBranch))}
-      ${row('Note', note, html`<p class="sentence">${note}</p>`)}
+      ${row('Note', note, html`<p class="sentence">${sentences(note ?? '')}</p>`)}
     </dl>
     <ol class="remedies">
       ${remedies.map(
@@ -199,5 +201,5 @@ function explanation(page, reconciler, halt, allowed) {
 export function haltsOf(page, reconciler, allowed) {
   const {halts = [], halted} = reconciler.rollouts ?? {};
   if (halts.length) return halts.map((halt) => explanation(page, reconciler, halt, allowed));
-  return halted ? html`<p class="warning grave">${withoutColours(halted)}</p>` : nothing;
+  return halted ? html`<p class="warning grave">${sentences(withoutColours(halted))}</p>` : nothing;
 }

@@ -23,6 +23,12 @@ export const mark = (state, text = state.toLowerCase(), title = undefined) =>
   html`<span class="mark ${state.toLowerCase()}" title=${title ?? nothing}>${text}</span>`;
 
 /**
+ * Returns whether the user sees any target of a reconciler. Without one, “all applied” would vouch for another team's devices.
+ * @param {Reconciler} reconciler
+ */
+export const hasTargets = ({targets, due, drifted}) => targets + due + drifted > 0;
+
+/**
  * Shows the numbers of targets that are not applied, or that all are.
  * @param {{due: number, failing: number, drifted: number, exact?: boolean}} counts
  */
@@ -75,7 +81,7 @@ export async function readMarks(branch, path, children) {
   const answers = await Promise.all(queries.map((query) => ifFound(get(url + query))));
   return answers
     .flatMap((answer) => answer?.items ?? [])
-    .filter((one) => one.branch === branch && !one.problem)
+    .filter((one) => one.branch === branch && !one.problem && hasTargets(one))
     .flatMap(({name, marks = []}) => marks.map((one) => ({...one, reconciler: name})));
 }
 

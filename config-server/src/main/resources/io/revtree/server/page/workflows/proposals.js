@@ -1,5 +1,6 @@
 // The proposals as a whole: their list, their link at the top, and the dialog that opens one for a branch.
 import {html, nothing} from '../lit/lit-html.js';
+import {withShortIds} from '../data/messages.js';
 import {asProblem, get, ifFound, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {branchRights} from '../client/rights.js';
@@ -32,7 +33,7 @@ let openCount = 0;
 let countTimer = 0;
 
 /** @param {Proposal} proposal */
-export const titleOf = ({id, title}) => title || `Proposal ${id}`;
+export const titleOf = ({id, title}) => withShortIds(title) || `Proposal ${id}`;
 
 /** @param {Proposal} proposal */
 export const hrefOf = ({id}) => places.link(`/proposals/${id}`, {branch: ''});

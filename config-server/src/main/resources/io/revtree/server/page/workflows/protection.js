@@ -1,6 +1,7 @@
 // The way of a change to a path that is protected, or that the user may only propose: as a proposal, or by an admin's override.
 import {html, nothing} from '../lit/lit-html.js';
 import {covers, needsReview} from '../client/rights.js';
+import {phoneFold} from '../widgets/phone-fold.js';
 
 /**
  * Says that the changes of a place need a review, to a user who can make some.
@@ -8,10 +9,14 @@ import {covers, needsReview} from '../client/rights.js';
  */
 export const protectionNote = ({at, rights}) =>
   !at && needsReview(rights) && covers(rights.propose)
-    ? html`<p class="protected">
-        <b>Changes here need a review.</b> Your change becomes a proposal, and takes effect once it is approved and
-        landed.
-      </p>`
+    ? phoneFold(
+        'Protected',
+        html`<p class="protected">
+          <b>Changes here need a review.</b> Your change becomes a proposal, and takes effect once it is approved and
+          landed.
+        </p>`,
+        'informs',
+      )
     : nothing;
 
 /**

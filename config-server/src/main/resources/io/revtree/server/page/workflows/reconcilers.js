@@ -1,13 +1,16 @@
 // The reconcilers as a whole: their view, their link at the top, and the warning when one does not work.
 import {html, nothing} from '../lit/lit-html.js';
-import {number, withoutColours} from '../data/texts.js';
+import {pauseReason} from '../data/messages.js';
+import {number, some, withoutColours} from '../data/texts.js';
 import {get, ifFound} from '../client/api.js';
 import * as places from '../client/places.js';
 import {covers, maySteer, rightsAtEach} from '../client/rights.js';
 import '../widgets/keyed-list.js';
+import {phoneFold} from '../widgets/phone-fold.js';
+import {sentences} from '../widgets/sentences.js';
 import {absentLines, furtherAbsent, readAbsent} from './absent.js';
 import {allowedReverts, haltsOf, isRetryAdvised, remediesLink, resumeRevert} from './halts.js';
-import {arrivalsOf, followArrivals, mark, ownTargets, progress, span, tally} from './marks.js';
+import {arrivalsOf, followArrivals, hasTargets, mark, ownTargets, progress, span, tally} from './marks.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
 import {rolloutsOf} from './waves.js';
@@ -53,6 +56,24 @@ function urgent(reconcilers) {
 }
 
 /**
+ * Returns the bar of a reconciler that holds changes back, and the few words that stand for it; none for one that works.
+ * @param {Reconciler} reconciler
+ */
+function barsOf({name, instance, paused, problem, rollouts}) {
+  const isGrave = !instance || !!problem;
+  if (!isGrave && !paused && !rollouts?.halted) return [];
+  const isHalt = !isGrave && !paused;
+  const state = !instance ? 'is not running' : problem ? 'cannot work' : paused ? 'is paused' : 'is halted';
+  const link = reconcilerLink(name);
+  const bar = html`<p class="warning ${isGrave ? 'grave' : ''}" role="status">
+    <b>${instance ? html`${link} ${state}.` : html`No instance of ${link} is running.`}</b>
+    Changes ${isHalt ? 'may' : 'do'} not reach its targets.
+    ${isHalt && rollouts?.halts.length ? remediesLink(name) : nothing}
+  </p>`;
+  return [{words: `${name} ${state}`, isGrave, bar}];
+}
+
+/**
  * Shows a bar for each reconciler of the page's branch that sends nothing, and one if the status cannot be read.
  * @param {Page} page
  */
@@ -62,23 +83,14 @@ export const warnings = (page) =>
     if (status.problem) {
       return html`<p class="warning" role="status">The status of reconcilers may be out of date: ${status.problem}</p>`;
     }
-    return reconcilersOf(page.branch).map(({name, instance, paused, problem, rollouts}) => {
-      const link = reconcilerLink(name);
-      if (instance && !paused && !problem) {
-        return rollouts?.halted
-          ? html`<p class="warning" role="status">
-              <b>${link} is halted.</b> Changes may not reach its targets.
-              ${rollouts.halts.length ? remediesLink(name) : nothing}
-            </p>`
-          : nothing;
-      }
-      return html`<p class="warning ${instance && !problem ? '' : 'grave'}" role="status">
-        <b
-          >${!instance ? html`No instance of ${link} is running.` : problem ? html`${link} cannot work.` : html`${link} is paused.`}</b
-        >
-        Changes do not reach its targets.
-      </p>`;
-    });
+    const bars = reconcilersOf(page.branch).flatMap(barsOf);
+    if (!bars.length) return nothing;
+    const {words, isGrave} = bars.find((one) => one.isGrave) ?? bars[0];
+    return phoneFold(
+      html`<b role="status">${words}${bars.length > 1 ? `, and ${some(bars.length - 1, 'more warning')}` : ''}</b>`,
+      bars.map(({bar}) => bar),
+      isGrave ? 'bars grave' : 'bars',
+    );
   });
 
 /**
@@ -155,12 +167,31 @@ function targetList(page, {name, branch}, pending, after) {
 /**
  * @param {Page} page
  * @param {Reconciler} reconciler
+ */
+function counts(page, reconciler) {
+  const {applied, targets, not_fetched, absent, problem, oldest_due} = reconciler;
+  if (!hasTargets(reconciler)) {
+    const none = page.caller.reads_all ? 'It has no targets.' : 'It has no targets in your part of the tree.';
+    return problem ? nothing : html`<p class="summary counts note">${none}</p>`;
+  }
+  return html`<p class="summary counts">
+    ${meter(applied, targets)}
+    <span><b>${number(applied)}</b> of ${number(targets)} applied</span>
+    ${not_fetched ? html`<span><b>${number(not_fetched)}</b> not fetched</span>` : nothing}
+    ${problem ? nothing : tally(reconciler)} ${absent ? mark('PAUSED', `${number(absent)} absent`) : nothing}
+    ${oldest_due ? html`<span class="facts">the oldest has waited for ${span(oldest_due)}</span>` : nothing}
+  </p>`;
+}
+
+/**
+ * @param {Page} page
+ * @param {Reconciler} reconciler
  * @param {Pending | null | undefined} pending
  * @param {string} after
  * @param {Set<string>} reverts the commands of the halts' reverts that the user may make
  */
 function card(page, reconciler, pending, after, reverts) {
-  const {name, pattern, branch, instance, last_seen, paused, problem, failing, drifted, oldest_due} = reconciler;
+  const {name, pattern, branch, instance, last_seen, paused, problem, failing, drifted} = reconciler;
   return html`<section class="panel reconciler" aria-label=${name}>
     <div class="head">
       <h2 tabindex="-1">${name}</h2>
@@ -190,21 +221,19 @@ function card(page, reconciler, pending, after, reverts) {
       instance
         ? nothing
         : html`<p class="warning grave">
-            No instance is running${last_seen ? html`; the last one was seen ${span(last_seen)} ago` : nothing}. Start
-            ${reconciler.not_fetched === undefined ? 'one' : 'a server'}, or delete the records with
-            <code>revtree reconcile --forget ${name}</code>.
+            <span class="clause">
+              No instance is running. ${last_seen ? html`The last one was seen ${span(last_seen)} ago.` : nothing} Start
+              ${reconciler.not_fetched === undefined ? 'one' : 'a server'}.
+            </span>
+            <span class="clause">
+              If the reconciler is no longer needed, delete its records:
+              <code class="command">revtree reconcile --forget ${name}</code>
+            </span>
           </p>`
     }
-    ${problem ? html`<p class="warning grave">${problem}</p>` : nothing}
-    ${paused ? html`<p class="warning">${withoutColours(paused)}</p>` : nothing} ${haltsOf(page, reconciler, reverts)}
-    <p class="summary counts">
-      ${meter(reconciler.applied, reconciler.targets)}
-      <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>
-      ${reconciler.not_fetched ? html`<span><b>${number(reconciler.not_fetched)}</b> not fetched</span>` : nothing}
-      ${problem ? nothing : tally(reconciler)}
-      ${reconciler.absent ? mark('PAUSED', `${number(reconciler.absent)} absent`) : nothing}
-      ${oldest_due ? html`<span class="facts">the oldest has waited for ${span(oldest_due)}</span>` : nothing}
-    </p>
+    ${problem ? html`<p class="warning grave">${sentences(problem)}</p>` : nothing}
+    ${paused ? html`<p class="warning">${sentences(pauseReason(withoutColours(paused)))}</p>` : nothing}
+    ${haltsOf(page, reconciler, reverts)} ${counts(page, reconciler)}
     ${rolloutsOf(page, reconciler)}${targetList(page, reconciler, pending, after)}
   </section>`;
 }

@@ -1,11 +1,14 @@
 // One proposal, as its reviewer needs it: the change, the approvals, and the next step.
 import {html, nothing} from '../lit/lit-html.js';
+import {principalName, withShortIds} from '../data/messages.js';
 import {number, some} from '../data/texts.js';
 import {asProblem, get, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {adviceList} from '../widgets/advice.js';
 import {copy, element, entered} from '../widgets/dom.js';
+import {withLinks} from '../widgets/links.js';
 import {ask} from '../widgets/question.js';
+import {readable, sentences} from '../widgets/sentences.js';
 import {HIDDEN_COMMIT, isHidden, time} from '../widgets/values.js';
 import {schemaChanges} from '../changes/changes.js';
 import {counts, effects} from '../changes/groups.js';
@@ -99,7 +102,7 @@ function commitList({proposal, commits = [], commit_count = 0}) {
     html`<li>
       <span>${isHidden(commit) ? HIDDEN_COMMIT : html`<b><bdi>${commit.author}</bdi></b> ${time(commit.time)}`}</span>
       <a class="then" href=${places.link(`/commit/${commit.id}`)}><code>${places.revision(commit.id)}</code></a>
-      <p class="message" dir="auto">${commit.message.trim()}</p>
+      <p class="message" dir="auto">${withLinks(commit.message.trim().replace(/.*/, withShortIds))}</p>
     </li>`;
   const unlisted = commit_count - commits.length;
   return html`<ol class="panel log commits" aria-label="Commits">
@@ -126,7 +129,7 @@ function headline({proposal, change, approvals: given, approvals_missing, waitin
 const ending = ({state, status, ended_by, reason, commit}) =>
   html`<h2>${state === 'landed' ? 'Landed' : 'Rejected'} by <bdi>${ended_by}</bdi></h2>
     ${status === 'taken_back' ? html`<p class="problem">Its commit was rolled back, so the change is not in effect.</p>` : nothing}
-    ${reason ? html`<p class="reason"><bdi>${reason}</bdi></p>` : nothing}
+    ${reason ? html`<p class="reason"><bdi>${withLinks(reason)}</bdi></p>` : nothing}
     ${commit ? html`<p><a href=${places.link(`/commit/${commit}`)}>See the commit</a></p>` : nothing}`;
 
 /** @param {Review} review */
@@ -147,8 +150,10 @@ const approvals = ({approvals: given}) =>
 
 /** @param {WaitingPaths} group */
 function waitingPaths({paths, count, approvals_missing, approvers, required, obstacle}) {
-  const from = approvers.length ? ` from ${approvers.join(' or ')}` : '';
-  const needs = approvals_missing ? [...required, some(approvals_missing, 'approval') + from] : required;
+  const from = approvers.length ? ` from ${approvers.map(principalName).join(' or ')}` : '';
+  const needs = required.map(principalName);
+  if (approvals_missing) needs.push(some(approvals_missing, 'approval') + from);
+  const why = obstacle?.replace(/^.*(?= cannot approve )/, principalName);
   return html`<li>
     <span>Waits for <bdi>${needs.join(' and ')}</bdi></span>
     ${paths.map(
@@ -159,7 +164,7 @@ function waitingPaths({paths, count, approvals_missing, approvers, required, obs
     )}
     ${count > paths.length ? html`<small>and ${number(count - paths.length)} more</small>` : nothing}
     ${count ? nothing : html`<small>paths that you may not read</small>`}
-    ${obstacle ? html`<small class="problem">${obstacle}</small>` : nothing}
+    ${why ? html`<small class="problem">${sentences(why)}</small>` : nothing}
   </li>`;
 }
 
@@ -218,7 +223,7 @@ function nextStep(page, route, review) {
   /** @param {string} label */
   const button = (label) => html`<button class="main" ?disabled=${isUnread} @click=${step}>${label}</button>`;
   // Land has a place of its own, so that neither a second click nor a second Enter on Approve reaches it.
-  return html`${obstacle && !change.conflicts.length ? html`<p class="note">${obstacle}</p>` : nothing}
+  return html`${obstacle && !change.conflicts.length ? html`<p class="note">${readable(obstacle)}</p>` : nothing}
     ${
       isUnread
         ? html`<div class="protected moved" role="alert">

@@ -4,6 +4,8 @@ import {number, some, withoutColours} from '../data/texts.js';
 import {get, ifFound, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {covers, rightsAt} from '../client/rights.js';
+import {phoneFold} from '../widgets/phone-fold.js';
+import {readable, withCommands} from '../widgets/sentences.js';
 import {toast} from '../widgets/toast.js';
 import {time} from '../widgets/values.js';
 import {changes} from '../changes/changes.js';
@@ -68,7 +70,7 @@ function outlook(name, {state, next_try, held, not_fetched}) {
   if (!reconciler?.instance) return 'waits for an instance';
   if (state === 'RUNNING') return 'a call is open';
   if (reconciler.paused) return 'waits for the end of the pause';
-  if (held) return held;
+  if (held) return withCommands(held.replace('with a lower value of --wave-by', 'that comes earlier in the order'));
   if (not_fetched) return 'not fetched by its agent';
   return next_try && secondsUntil(next_try) > 0 ? html`next try in ${span(next_try)}` : 'waits for its call';
 }
@@ -96,7 +98,7 @@ export const lastError = ({error, state}) =>
     ? html`<div class="error">
         <small>${state === 'DRIFTED' ? 'Drift' : 'Last error'}</small>
         <samp dir="auto" tabindex=${error.length > 150 || error.includes('\n') ? 0 : nothing}
-          >${withoutColours(error)}</samp
+          >${error.includes('\n') ? withoutColours(error) : readable(withoutColours(error))}</samp
         >
       </div>`
     : nothing;
@@ -150,7 +152,7 @@ function panel(page, place) {
     </section>`;
   }
   const isApplied = details.state === 'APPLIED';
-  return html`<section class="delivery ${isApplied ? '' : 'pending'}" aria-label=${label}>
+  const whole = html`<section class="delivery ${isApplied ? '' : 'pending'}" aria-label=${label}>
     <p class="summary">
       ${reconcilerLink(reconciler)} <span role="status">${mark(details.state)}</span>
       ${
@@ -165,6 +167,7 @@ function panel(page, place) {
     </p>
     ${lastError(details)} ${isApplied ? nothing : unsent(details)}
   </section>`;
+  return phoneFold(html`${reconciler} ${mark(details.state)}`, whole);
 }
 
 /**

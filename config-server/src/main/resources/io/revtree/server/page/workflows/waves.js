@@ -2,6 +2,7 @@
 // People see the positions of waves in the policy's sizes, which are the `steps` of a roll-out.
 import {html, nothing} from '../lit/lit-html.js';
 import {number, some} from '../data/texts.js';
+import {policyInWords} from '../data/wave-policy.js';
 import {send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {maySteer} from '../client/rights.js';
@@ -132,7 +133,9 @@ function waveCard(reconciler, rollout, [from, to]) {
       <rect width="${share('applied')}%" height="100%" />
       <rect class="failures" x="${100 - share('failed')}%" width="${share('failed')}%" height="100%" />
     </svg>
-    <p>${isLater ? some(sum('targets'), 'target') : results(sum('targets'), sum('applied'), sum('failed'))}</p>
+    <p>
+      ${isLater || !sum('targets') ? some(sum('targets'), 'target') : results(sum('targets'), sum('applied'), sum('failed'))}
+    </p>
     <p class="facts">
       ${isLater ? awaited() : isPresent ? outlook(reconciler, rollout) : sum('applied') ? mark('APPLIED', 'passed') : 'ended'}
     </p>
@@ -203,11 +206,11 @@ export function rolloutsOf(page, reconciler) {
     <p class="rollout summary">
       ${held ? heldTargets(rollouts) : nothing}
       ${window_opens ? mark('PAUSED', html`the window opens in ${span(window_opens)}`) : nothing}
-      <code class="facts">${policy}</code>
       <span class="actions">
         ${canStop ? html`<button class="small" @click=${page.action(() => steer(name, 'stop'))}>Stop</button>` : nothing}
         ${held || open.some((rollout) => rollout.held) ? freeButton(page, name, '/') : nothing}
       </span>
       ${queue(rollouts)}
+      <span class="facts policy">${policyInWords(policy)}</span>
     </p>`;
 }
