@@ -89,7 +89,7 @@ final class Clients implements AutoCloseable {
         run("anna", "set", IDLE_HOST, "value=" + ++idleValue);
         before.forEach((path, value) -> processes.await(
                 "a commit to " + path + " arrives",
-                () -> acknowledged().get(path) > value
+                () -> acknowledged().getOrDefault(path, 0) > value
                         && (path.equals(COUNTER) || deployment.valueAtAgent(path) > value)
                         && watched(path).stream().anyMatch(change -> change.value() > value)));
     }
