@@ -44,9 +44,9 @@ final class Deployment {
               - {branch: main, paths: ["/settings/reviewed"], approvals: 1}
             """;
 
-    final String etcd;
     final String store;
     final LoadBalancer balancer;
+    private final String etcd;
     private final Path folder;
     private final Processes processes;
     private final List<Integer> ports;
@@ -56,7 +56,7 @@ final class Deployment {
         this.folder = folder;
         this.processes = processes;
         etcd = startEtcd();
-        store = etcd + "/fleet";
+        store = url("fleet");
         createTree(release);
         ports = List.of(processes.freePort(), processes.freePort());
         for (String server : SERVERS) {
@@ -86,6 +86,11 @@ final class Deployment {
                 Map.of());
         processes.awaitOk(port, "/health");
         return "etcd://127.0.0.1:" + port;
+    }
+
+    /** Returns the URL of a tree. On a busy machine, a JVM that starts can need more than the default timeouts. */
+    String url(String tree) {
+        return etcd + "/" + tree + "?connectTimeout=60s&requestTimeout=60s";
     }
 
     private void createTree(Release release) throws IOException {

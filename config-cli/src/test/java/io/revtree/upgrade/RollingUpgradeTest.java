@@ -234,7 +234,7 @@ class RollingUpgradeTest {
     }
 
     private void assertTheBackupRestores(List<String> beforeBackup) {
-        String url = deployment.etcd + "/restored";
+        String url = deployment.url("restored");
         Map<String, String> restored = Map.of("REVTREE_STORE", url);
         current.output(Map.of(), "copy", "--from=rocksdb:" + folder.resolve("backup"), "--to=" + url);
         current.output(restored, "verify");
