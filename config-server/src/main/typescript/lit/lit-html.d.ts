@@ -8,4 +8,6 @@ export const nothing: unique symbol;
 
 export function html(strings: TemplateStringsArray, ...values: unknown[]): TemplateResult;
 
+export function svg(strings: TemplateStringsArray, ...values: unknown[]): TemplateResult;
+
 export function render(value: unknown, container: HTMLElement): unknown;

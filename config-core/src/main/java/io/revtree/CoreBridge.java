@@ -5,6 +5,8 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.Fleet;
+import io.revtree.internal.bridge.FleetQuery;
 import io.revtree.internal.bridge.Heirs;
 import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.bridge.OwnTargets;
@@ -237,6 +239,11 @@ final class CoreBridge implements Bridge {
     @Override
     public List<FailureGroup> failures(ConfigRoot root, Region readable) {
         return root.parts().ledgers().within(readable.set()).failures();
+    }
+
+    @Override
+    public Fleet fleet(ConfigRoot root, Region readable, FleetQuery query) {
+        return root.parts().ledgers().within(readable.set()).fleet(query);
     }
 
     @Override

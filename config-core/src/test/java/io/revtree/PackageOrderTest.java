@@ -77,6 +77,7 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.reconciler.due",
             "io.revtree.internal.workflow.reconciler.device",
             "io.revtree.internal.workflow.reconciler.report",
+            "io.revtree.internal.workflow.reconciler.fleet",
             "io.revtree.internal.workflow.reconciler.rollout",
             "io.revtree.internal.workflow.reconciler.remedy",
             "io.revtree.internal.workflow.reconciler.edit",
@@ -143,7 +144,7 @@ class PackageOrderTest {
 
     private static String layer(JavaClass type) {
         if (type.getPackageName().equals("io.revtree.internal.bridge")) {
-            boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets|FailureGroup)\\b.*");
+            boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets|FailureGroup|Fleet|FleetQuery)\\b.*");
             return isAnswer ? "io.revtree.internal.workflow.reconciler.report" : "front door";
         }
         if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {

@@ -87,7 +87,7 @@ class PageOverviewIT {
                 fleet.setVlan("Confidential", 4010, 2);
                 fleet.settle();
                 rita.reload();
-                rita.find(".headline:not(.calm)", "No alarm in the part that you may read");
+                rita.find(".headline:not(.calm)", "No alarm in your part");
                 rita.find(".last-hour", "that you may read changed since");
 
                 fleet.setVlan("Confidential", 4011, 1, 3);

@@ -2,12 +2,16 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.examples.Inventory;
 import io.revtree.examples.access.AdminState;
 import io.revtree.examples.access.Device;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.service.Proposal;
+import io.revtree.service.root.RootService;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
@@ -94,6 +98,41 @@ class PagePicturesIT {
             browser.find(".target");
             take(browser, "inherited.png");
         }
+    }
+
+    @Test
+    @SuppressWarnings("try") // the reconciler only has to run
+    void pictureShowsTheFleet() throws IOException {
+        try (ServedNetwork network = new ServedNetwork(
+                        ServedNetwork.memory(),
+                        store -> SiteFleet.create(store, 126, 108, 118, 96, 124, 104, 112, 90, 122),
+                        builder -> builder.withoutLogin("Anna").treeName("production"));
+                Browser browser = Browser.open(network.server)) {
+            ConfigRoot root = network.root;
+            try (Reconciler push = SiteFleet.start(root)) {
+                SiteFleet.fail(root, SiteFleet.path(3, 23), SiteFleet.path(3, 24), SiteFleet.path(6, 57));
+            }
+            UnaryOperator<Reconciler.Builder<Message>> inWaves =
+                    builder -> builder.waves("1,25%,100%").soak(Duration.ofHours(1));
+            try (Reconciler push = SiteFleet.start(root, "push", SiteFleet.HOSTS, inWaves)) {
+                root.setField("/roles/core", "firmware", "26.1");
+                SiteFleet.await(root, "push", status -> status.due() == 3 + 95);
+                root.reconcilers().passWave("push", 1, 1);
+                propose(root, "Ben", "Move aac-0007 to the guest VLAN", SiteFleet.path(0, 7));
+                propose(root, "Olga", "Give esp-0042 a VLAN of its own", SiteFleet.path(4, 42));
+                browser.resize(1400, 930);
+                browser.go("/");
+                browser.find(".open-rollouts", "Wave 2");
+                browser.find(".open-rollouts", "soaking");
+                browser.find(".failure");
+                take(browser, "fleet.png");
+            }
+        }
+    }
+
+    private static void propose(ConfigRoot root, String proposer, String title, String host) {
+        root.branch(proposer, "main").setField(host, "vlan", 30);
+        Proposal unused = new RootService(root, false).as(proposer).proposals().propose(proposer, null, title, null);
     }
 
     private void makeHistory(ConfigRoot root) {

@@ -28,6 +28,7 @@ class ScriptOrderTest {
             "widgets/", // values, dialogs and other parts of all views
             "changes/", // differences, conflicts and violations
             "workflows/", // reconcilers, deadlines and proposals
+            "fleet/", // the overview, with its picture of all targets
             "editing/", // forms, editors and the dialog that commits
             "layers/", // inherited values and heirs
             "views/", // the tree, its history, searches and branches

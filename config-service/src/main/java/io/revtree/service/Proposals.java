@@ -43,6 +43,14 @@ public interface Proposals {
     List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus);
 
     /**
+     * Returns the open proposals that wait for the caller, newest first and with their status. The caller can land each of them now, or
+     * give an approval that it lacks. Only the 100 that {@link #list} would try are looked at.
+     *
+     * @param path selects those that change something readable at or below a place; null for all
+     */
+    List<Proposal> waiting(@Nullable String path);
+
+    /**
      * Returns one proposal with its change.
      *
      * @param changesMax the number of changes to return; the others are only counted

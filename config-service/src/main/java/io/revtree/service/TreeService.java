@@ -17,6 +17,8 @@ import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.Fleet;
+import io.revtree.internal.bridge.FleetQuery;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.ChangedLeaf;
@@ -182,6 +184,11 @@ public interface TreeService {
     /** Returns the largest groups of failures of each reconciler. Only a server traces them, so a client knows none. */
     default List<FailureGroup> failures() {
         return List.of();
+    }
+
+    /** Returns a page of the targets of a branch, in groups. Only a server counts them, so a client knows none. */
+    default Fleet fleet(FleetQuery query) {
+        return Fleet.EMPTY;
     }
 
     /**

@@ -282,6 +282,9 @@ public interface Bridge {
     /** Returns the largest groups of failures of each reconciler. */
     List<FailureGroup> failures(ConfigRoot root, Region readable);
 
+    /** Returns a page of the readable targets of a branch, in groups. */
+    Fleet fleet(ConfigRoot root, Region readable, FleetQuery query);
+
     /**
      * Returns {@link ConfigRoot#reconcilers(Region)} for a server.
      *

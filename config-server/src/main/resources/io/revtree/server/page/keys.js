@@ -10,6 +10,7 @@ const KEYS = [
   ['→', 'Open it'],
   ['Space', 'Select it, in a table'],
   ['←', 'One level up'],
+  ['← → ↓ ↑', 'Another square, in the fleet'],
   ['Alt ←', 'Back'],
   ['?', 'These keys'],
 ];

@@ -10,12 +10,12 @@ import {element, elements, entered, refocus, submitted} from './widgets/dom.js';
 import {toasts} from './widgets/toast.js';
 import {mayLeave} from './widgets/unsaved.js';
 import {titleAlarm} from './workflows/alarms.js';
-import {overviewView, treeName} from './workflows/overview.js';
 import {deadlines, followDeadlines} from './workflows/deadlines.js';
 import {countProposals, proposalsLink, proposalsView} from './workflows/proposals.js';
 import {reconcilersLink, reconcilersView, warnings} from './workflows/reconcilers.js';
 import {reviewView} from './workflows/review.js';
 import {drawAll, pollSoon, startPolling} from './workflows/status.js';
+import {hasFleet, overviewView, treeName} from './fleet/overview.js';
 import {controls} from './editing/controls.js';
 import * as drafts from './editing/drafts.js';
 import {preview} from './editing/preview.js';
@@ -36,7 +36,7 @@ import {openSwitcher} from './switcher.js';
 /** @type {Map<string, ViewLoader>} */
 const VIEWS = new Map(
   Object.entries({
-    '': treeView,
+    '': startView,
     overview: overviewView,
     tree: treeView,
     commit: commitView,
@@ -50,6 +50,15 @@ const VIEWS = new Map(
       (places.route(url).split('/')[2] ? reviewView : proposalsView)(page, url, isUpdate),
   }),
 );
+
+/**
+ * The start address leads to the fleet, or shows the tree to a user who has none. One with parameters of the tree stays there.
+ * @type {ViewLoader}
+ */
+async function startView(page, url, isUpdate) {
+  const isPlain = !isUpdate && [...url.searchParams.keys()].every((name) => name === 'branch');
+  return isPlain && (await hasFleet(page)) ? {instead: places.link('/overview')} : treeView(page, url, isUpdate);
+}
 
 const SLOW_MILLIS = 400;
 
@@ -283,9 +292,10 @@ function frame(url, content) {
   /** @type {(route: string, text: string) => unknown} */
   const link = (route, text) =>
     html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
+  const isInTree = ['', 'tree'].includes(places.route(url).split('/')[1]);
   return html`<header class="top ${isMenuOpen ? '' : 'folded'}">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
-      <a class="brand" href=${places.href('/')}
+      <a class="brand" href=${places.link('/')}
         ><img src=${places.ICON} alt="" /><bdi>${caller ? treeName(caller) : 'Revtree'}</bdi></a
       >
       <button
@@ -306,7 +316,9 @@ function frame(url, content) {
       </button>
       <button class="menu" aria-expanded=${isMenuOpen} @click=${toggleMenu}>Menu</button>
       <nav aria-label="Main">
-        ${link('/overview', 'Overview')} ${link('/log', 'History')} ${link('/branches', 'Branches')}
+        ${link('/overview', 'Overview')}
+<a href=${places.href('/')} aria-current=${isInTree ? 'page' : nothing}>Tree</a>
+${link('/log', 'History')} ${link('/branches', 'Branches')}
         ${link('/compare', 'Compare')} ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
       </nav>
       <form role="search" @submit=${(/** @type {Event} */ event) => search(url, entered(submitted(event), 'text'))}>

@@ -36,13 +36,18 @@ record RemoteProposals(Connection connection) implements Proposals {
     @Override
     public List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus) {
         try {
-            return connection.call(new ListProposals(hasEnded, path, hasStatus)).proposals();
+            return connection.call(new ListProposals(hasEnded, path, hasStatus, false)).proposals();
         } catch (ConfigException e) {
             if (!hasStatus || RequestException.kindOf(e) != FaultKind.INVALID) {
                 throw e;
             }
             return list(hasEnded, path, false); // a server of release 0.3 refuses the parameter
         }
+    }
+
+    @Override
+    public List<Proposal> waiting(@Nullable String path) {
+        return connection.call(new ListProposals(false, path, false, true)).proposals();
     }
 
     @Override

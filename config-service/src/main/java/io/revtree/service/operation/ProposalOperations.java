@@ -14,6 +14,7 @@ import io.revtree.ConfigChange;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
+import io.revtree.service.Proposals;
 import io.revtree.service.Review;
 import io.revtree.service.TreeService;
 import io.revtree.service.bind.Bind;
@@ -35,12 +36,14 @@ public interface ProposalOperations {
      * @param all whether those that have landed or were rejected come too
      * @param path selects those that change something at or below this path
      * @param status whether to find the status of each, by a trial merge for up to 100 open ones
+     * @param waiting selects those of these 100 that the caller can land, or that lack an approval which the caller can give
      */
     @Served(rpc = "ListProposals", method = "GET", path = "/v1/proposals", role = READ)
-    record ListProposals(boolean all, @Nullable String path, boolean status) implements Operation<ProposalList> {
+    record ListProposals(boolean all, @Nullable String path, boolean status, boolean waiting) implements Operation<ProposalList> {
         @Override
         public ProposalList run(Context call) {
-            return new ProposalList(call.tree().proposals().list(all, path, status));
+            Proposals proposals = call.tree().proposals();
+            return new ProposalList(waiting ? proposals.waiting(path) : proposals.list(all, path, status));
         }
     }
 

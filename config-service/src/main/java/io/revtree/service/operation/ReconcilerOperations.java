@@ -14,7 +14,11 @@ import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.Region;
+import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.Fleet;
+import io.revtree.internal.bridge.FleetQuery;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Mark;
@@ -22,6 +26,7 @@ import io.revtree.service.Marks;
 import io.revtree.service.Page;
 import io.revtree.service.bind.Bind;
 import io.revtree.service.bind.NextPage;
+import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.summary.NetChange;
 import io.revtree.status.Arrival;
@@ -275,8 +280,11 @@ public interface ReconcilerOperations {
     record GetOverview(@Nullable String at) implements Operation<Overview> {
         @Override
         public Overview run(Context call) {
-            return new Overview(
-                    call.tree().failures(), NetChange.since(Instant.now().minus(Duration.ofHours(1)), call.tree(), at));
+            // A caller who only steers has no log to search.
+            NetChange lastHour = call.permit().readable() == Region.NONE
+                    ? NetChange.none(call.tree().at(at).commit())
+                    : NetChange.since(Instant.now().minus(Duration.ofHours(1)), call.tree(), at);
+            return new Overview(call.tree().failures(), lastHour);
         }
     }
 
@@ -286,4 +294,27 @@ public interface ReconcilerOperations {
      * @param failures the 20 largest groups of each reconciler; none for one that cannot work
      */
     record Overview(List<FailureGroup> failures, NetChange lastHour) {}
+
+    /**
+     * Counts the targets of all reconcilers by group and state.
+     *
+     * @param at the branch whose reconcilers count; by default the served one
+     * @param by the field whose effective values are the groups, such as {@code model}. It has a single value, and is not a secret. By
+     *     default, the groups are the containers
+     * @param group the id of the only group to return, with a page of its targets
+     * @param offset the number of groups to skip, or of targets in that one group
+     */
+    @Served(rpc = "GetFleet", method = "GET", path = "/v1/fleet", role = READ)
+    record GetFleet(@Nullable String at, @Nullable String by, @Nullable String group, int offset)
+            implements Operation<Fleet> {
+        @Override
+        public Fleet run(Context call) {
+            if (offset < 0) {
+                throw new IllegalArgumentException("offset must not be negative");
+            } else if (at != null && call.tree().ref(RefKind.BRANCH, at) == null) {
+                throw new RevisionNotFoundException("at names no branch; only the head of a branch has targets");
+            }
+            return call.tree().fleet(new FleetQuery(at == null ? call.tree().branch() : at, by, group, offset));
+        }
+    }
 }

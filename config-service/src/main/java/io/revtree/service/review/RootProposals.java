@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,8 +84,33 @@ public final class RootProposals implements Proposals {
 
     @Override
     public List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus) {
+        List<ProposalView> views = views(hasEnded, path);
+        return hasStatus
+                ? withStatus(views)
+                : views.stream().map(ProposalView::proposal).toList();
+    }
+
+    @Override
+    public List<Proposal> waiting(@Nullable String path) {
+        return toTry(views(false, path))
+                .sorted(Comparator.comparingLong(Entry::getId).reversed())
+                .flatMap(entry -> Stream.ofNullable(ifWaiting(entry)))
+                .toList();
+    }
+
+    private @Nullable Proposal ifWaiting(Entry entry) {
+        try {
+            ProposalView view = ProposalView.of(root, permit, entry);
+            TrialMerge trial = trial(view);
+            return trial.waitsForCaller() ? view.proposal(trial.status()) : null;
+        } catch (ConfigException e) {
+            return null; // it is blocked
+        }
+    }
+
+    private List<ProposalView> views(boolean hasEnded, @Nullable String path) {
         String place = path == null ? null : ConfigPath.parse(path).toString();
-        List<ProposalView> views = records.list().stream()
+        return records.list().stream()
                 .filter(entry -> hasEnded || entry.getState() == Entry.State.OPEN)
                 .sorted(Comparator.comparingLong(Entry::getId).reversed())
                 .map(entry -> place == null
@@ -92,18 +118,19 @@ public final class RootProposals implements Proposals {
                         : ProposalView.of(root, permit, entry))
                 .filter(view -> place == null ? view.isVisible() : view.diff().changesWithin(filter, place))
                 .toList();
-        return hasStatus
-                ? withStatus(views)
-                : views.stream().map(ProposalView::proposal).toList();
     }
 
-    private List<Proposal> withStatus(List<ProposalView> views) {
-        Map<Long, Proposal.Status> ofOpen = views.stream()
+    /** Returns the open proposals that get a trial merge. */
+    private static Stream<Entry> toTry(List<ProposalView> views) {
+        return views.stream()
                 .map(ProposalView::entry)
                 .filter(entry -> entry.getState() == Entry.State.OPEN)
                 .sorted(Comparator.comparing(entry -> entry.getApprovalsCount() == 0))
-                .limit(TRIALS_MAX)
-                .collect(Collectors.toMap(Entry::getId, this::statusOfOpen));
+                .limit(TRIALS_MAX);
+    }
+
+    private List<Proposal> withStatus(List<ProposalView> views) {
+        Map<Long, Proposal.Status> ofOpen = toTry(views).collect(Collectors.toMap(Entry::getId, this::statusOfOpen));
         return views.stream()
                 .map(view -> view.proposal(
                         view.entry().getState() == Entry.State.OPEN

@@ -316,6 +316,17 @@ final class TrialMerge {
         return approvers.missing() > 0 ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY;
     }
 
+    /** Returns whether the caller can land the proposal now, or approve it while it lacks only approvals and has none from the caller. */
+    boolean waitsForCaller() {
+        return switch (status()) {
+            case READY -> refusal(() -> checkLanding(null)) == null;
+            case NEEDS_APPROVAL ->
+                refusal(() -> checkApproval(null)) == null
+                        && approvers.counting().stream().noneMatch(each -> Approvers.hasGiven(permit.caller(), each));
+            default -> false;
+        };
+    }
+
     /**
      * Returns the dry run of the merge with its advice.
      *

@@ -18,6 +18,8 @@ import io.revtree.Schema;
 import io.revtree.TransactionId;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.Fleet;
+import io.revtree.internal.bridge.FleetQuery;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Comparison;
@@ -328,6 +330,11 @@ public final class RootService implements TreeService {
     @Override
     public List<FailureGroup> failures() {
         return Bridge.CORE.failures(root, permit.readable());
+    }
+
+    @Override
+    public Fleet fleet(FleetQuery query) {
+        return Bridge.CORE.fleet(root, permit.readable(), query);
     }
 
     @Override

@@ -42,6 +42,11 @@ public record NetChange(
     private static final int GROUPED_MAX = 2_000;
     private static final int GROUPS_MAX = 10;
 
+    /** Returns the empty change at a commit. */
+    public static NetChange none(Commit head) {
+        return new NetChange(head, head, false, 0, false, List.of(), null);
+    }
+
     /** Returns the change of a revision since a time, as far as the caller may read it. */
     public static NetChange since(Instant time, TreeService tree, @Nullable String revision) {
         TreeState head = tree.at(revision);

@@ -12,6 +12,7 @@
  *   <li>{@code stored} keeps both in a side branch.
  *   <li>{@code due} finds the targets that a commit makes due, and {@code device} follows their devices from path to path.
  *   <li>{@code report} answers operators, and writes nothing.
+ *   <li>{@code fleet} groups and counts the targets of all reconcilers.
  *   <li>{@code rollout} connects the targets with the planner, and {@code remedy} explains its halts.
  *   <li>{@code edit} has the steps of one transaction, and {@code ledger} commits them.
  * </ul>

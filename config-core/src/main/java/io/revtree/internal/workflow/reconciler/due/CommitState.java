@@ -87,6 +87,11 @@ public final class CommitState {
                 repository.effective(earlier.commit.schema(), commit.schema(), own, own));
     }
 
+    /** Returns the node at a path with its layers; null if it does not exist, or its type has none. */
+    public @Nullable EffectiveNode heir(ConfigPath path) {
+        return effective == null ? null : effective.heir(LazyPath.of(own.context().rootType(), path));
+    }
+
     /** Returns the nodes at a path and below it that inherit values. */
     public Stream<EffectiveNode> heirsWithin(ConfigPath path) {
         return effective == null || !own.exists(path) ? Stream.empty() : effective.heirsWithin(own, path);

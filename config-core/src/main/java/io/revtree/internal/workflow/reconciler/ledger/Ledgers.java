@@ -23,6 +23,7 @@ import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.MoveHistory;
 import io.revtree.internal.workflow.reconciler.edit.InstanceContext;
+import io.revtree.internal.workflow.reconciler.fleet.FleetReader;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.remedy.BranchFacts;
 import io.revtree.internal.workflow.reconciler.report.Progress;
@@ -53,6 +54,7 @@ public final class Ledgers {
     private final Branches branches;
     private final InstanceContext.Views views;
     private final Map<String, LedgerReader> readers = new ConcurrentHashMap<>();
+    private final FleetReader fleets = new FleetReader();
 
     private volatile MoveHistory.Merges merges = Map::of;
 
@@ -65,6 +67,10 @@ public final class Ledgers {
     /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
     public VisibleReconcilers within(NodeSet nodes) {
         return new VisibleReconcilers(repository, branches, this, nodes, (branch, commit) -> false, Set.of());
+    }
+
+    FleetReader fleets() {
+        return fleets;
     }
 
     /** Sets the source of {@link MoveHistory.Merges}. The deadlines supply it, and are created after this registry, since they need it too. */

@@ -6,6 +6,8 @@ import io.revtree.ConfigException;
 import io.revtree.CorruptObjectException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.Fleet;
+import io.revtree.internal.bridge.FleetQuery;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.check.gate.Candidate;
@@ -18,6 +20,7 @@ import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.edit.Brakes;
+import io.revtree.internal.workflow.reconciler.fleet.FleetReader;
 import io.revtree.internal.workflow.reconciler.remedy.HaltReport;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.ReachedTargets;
@@ -173,6 +176,23 @@ public record VisibleReconcilers(
             }
         }
         return all;
+    }
+
+    /** Returns a page of the targets of all reconcilers of a branch. */
+    public Fleet fleet(FleetQuery query) {
+        List<FleetReader.Part> parts = new ArrayList<>();
+        for (String name : ledgers.names()) {
+            try {
+                ledgers.reader(name)
+                        .ask((report, holder) -> Optional.of(report)
+                                .filter(whole -> whole.records().settings().branch().equals(query.branch()))
+                                .map(whole -> FleetReader.Part.of(shown(whole), holder.instance() != null)))
+                        .ifPresent(parts::add);
+            } catch (ReconcilerException | CorruptObjectException e) {
+                LOG.debug("The reconciler {} is gone, or its status has a problem", name, e);
+            }
+        }
+        return ledgers.fleets().read(query, parts, visible);
     }
 
     /** Returns the reach of a previewed commit with some moves, for each reconciler of its branch. */

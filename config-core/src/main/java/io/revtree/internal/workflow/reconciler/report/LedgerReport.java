@@ -119,6 +119,10 @@ public final class LedgerReport {
         return known;
     }
 
+    public VisibleTargets visible() {
+        return view.visible();
+    }
+
     public LedgerRecords records() {
         return view.records();
     }

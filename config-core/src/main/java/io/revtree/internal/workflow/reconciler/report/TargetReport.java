@@ -4,6 +4,7 @@ import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.Fleet;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.workflow.reconciler.device.PendingMoves;
@@ -21,8 +22,11 @@ import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.status.Unsent;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,7 @@ public final class TargetReport {
     private final LedgerRecords records;
     private final VisibleTargets visible;
     private final Redaction redaction;
+    private final Map<Boolean, Map<String, Fleet.State>> pending = new ConcurrentHashMap<>();
 
     TargetReport(LedgerView view) {
         this.view = view;
@@ -60,6 +65,31 @@ public final class TargetReport {
     /** Returns one target in the same way; null if the path is not a target. */
     public @Nullable TargetStatus of(String path, boolean hasInstance) {
         return status(view.spelled(path), hasInstance);
+    }
+
+    /** Returns the states of all targets that are not applied, given whether an instance is alive. */
+    public Map<String, Fleet.State> pending(boolean hasInstance) {
+        return pending.computeIfAbsent(hasInstance, unused -> {
+            Map<String, Fleet.State> states = new LinkedHashMap<>();
+            records.targets()
+                    .all()
+                    .filter(row -> visible.isAll() || visible.has(row.path()))
+                    .forEach(row -> states.put(row.path(), fleetState(row, hasInstance)));
+            view.sharingDevice().forEach(path -> states.put(path, Fleet.State.DRIFTED));
+            return states;
+        });
+    }
+
+    /** A target is failing also while it is called again, as in the numbers of the status. */
+    private Fleet.State fleetState(TargetState row, boolean hasInstance) {
+        if (row.isDrifted() || row.isDisputed()) {
+            return Fleet.State.DRIFTED;
+        } else if (row.hasError()) {
+            return Fleet.State.FAILING;
+        } else if (view.gate().isHeld(row)) {
+            return Fleet.State.HELD;
+        }
+        return row.isRunning() && hasInstance ? Fleet.State.RUNNING : Fleet.State.DUE;
     }
 
     private @Nullable TargetStatus status(String path, boolean hasInstance) {

@@ -1,0 +1,157 @@
+// The overview: the verdict, the fleet, the work that waits beside it, and the failures with their causes.
+import {html, nothing} from '../lit/lit-html.js';
+import {number, some, withoutColours} from '../data/texts.js';
+import {asProblem} from '../client/api.js';
+import * as places from '../client/places.js';
+import {maySteer} from '../client/rights.js';
+import {problemLine} from '../widgets/dom.js';
+import {alarms, isUnknown, stoppages, total} from '../workflows/alarms.js';
+import {deadlineList, deadlineNews} from '../workflows/deadlines.js';
+import {remediesLink} from '../workflows/halts.js';
+import {refreshing} from '../workflows/proposals.js';
+import {drawAll, poll, showStatus, status} from '../workflows/status.js';
+import {failures, lastHour, readIncidents} from './incidents.js';
+import {fleetPicture} from './picture.js';
+import {openRollouts, readWaiting, waitingProposals} from './waiting.js';
+
+/** @param {Caller} caller */
+export const treeName = (caller) => caller.tree ?? location.host;
+
+/**
+ * Returns the reconcilers that concern the user. The server also lists those of other teams, without their targets.
+ * @param {Page} page
+ */
+const ownReconcilers = (page) =>
+  status.reconcilers.filter(({name, targets}) => targets || page.caller.reads_all || maySteer(page, name));
+
+/** @param {Page} page */
+const hasTargets = (page) =>
+  ownReconcilers(page).some(({branch, targets}) => branch === page.branch && (targets || page.caller.reads_all));
+
+/**
+ * Returns whether a reconciler of the page's branch concerns the user.
+ * @param {Page} page
+ */
+export async function hasFleet(page) {
+  if (!status.isRead) await poll();
+  return ownReconcilers(page).some(({branch}) => branch === page.branch);
+}
+
+/** @param {Page} page */
+function ownAlarms(page) {
+  const own = ownReconcilers(page);
+  const foreign = status.reconcilers.filter((one) => !own.includes(one)).flatMap(stoppages);
+  return alarms().filter((alarm) => !foreign.some(({words}) => words === alarm));
+}
+
+/**
+ * Returns the class and the words of the verdict.
+ * @param {Page} page
+ */
+function verdict(page) {
+  const found = ownAlarms(page);
+  const {waiting, isRead} = deadlineNews();
+  if (page.isOffline || isUnknown()) return ['unsure', 'Status unknown: the server cannot be read'];
+  if (found.length) return ['alarm', sentence(found.slice(0, 3).join(' · ')) + (found.length > 3 ? ' · …' : '')];
+  if (!isRead || !status.isRead) return ['', 'Reading the status …'];
+  if (waiting) return ['unsure', `${some(waiting, 'commit')} will be rolled back unless confirmed`];
+  if (!page.caller.reads_all) return ['', 'No alarm in your part'];
+  return total('due') ? ['', `No alarm; ${some(total('due'), 'target')} still to be applied`] : ['calm', 'No alarm'];
+}
+
+/**
+ * Returns a text with a capital letter at its beginning. The name of a reconciler keeps its spelling.
+ * @param {string} text
+ */
+const sentence = (text) =>
+  status.reconcilers.some(({name}) => text.startsWith(`${name} `))
+    ? `Reconciler ${text}`
+    : text.charAt(0).toUpperCase() + text.slice(1);
+
+/** @param {Page} page */
+function applied(page) {
+  if (!ownReconcilers(page).length) return page.caller.reads_all ? 'No reconciler is known.' : nothing;
+  const age = page.isOffline || isUnknown() ? ' at the last answer' : '';
+  return total('targets') ? `${number(total('applied'))} of ${some(total('targets'), 'target')} applied${age}.` : nothing;
+}
+
+/**
+ * Tells why a reconciler holds changes back. The server's sentence ends with a command, for which the reconciler's view has a button.
+ * @param {Reconciler} reconciler
+ */
+const stoppageLines = (reconciler) =>
+  stoppages(reconciler).map(
+    ({why, isExplained}) =>
+      html`<p class="stoppage">
+        <a href=${places.link('/reconcilers', {name: reconciler.name})}>${reconciler.name}</a>:
+        <bdi>${withoutColours(why).replace(/; [^;]*\brevtree [^;]*|\.$/g, '')}</bdi>.
+        ${isExplained ? remediesLink(reconciler.name) : nothing}
+      </p>`,
+  );
+
+/** @param {Page} page */
+function headline(page) {
+  const [style, words] = verdict(page);
+  return html`<div class="headline ${style}">
+    <h1 tabindex="-1" aria-live="polite">${words}</h1>
+    <p>
+      <b><bdi>${treeName(page.caller)}</bdi></b
+      >: ${applied(page)} ${page.caller.reads_all ? nothing : 'You see only your part.'}
+    </p>
+    ${ownReconcilers(page).map(stoppageLines)}
+  </div>`;
+}
+
+/**
+ * The incidents that are drawn, or why there are none. They stay while an update of the view reads the next ones.
+ * @type {{answer?: Overview, problem?: string}}
+ */
+let incidents = {};
+
+/** @param {boolean} isFresh */
+async function updateIncidents(isFresh) {
+  incidents = await readIncidents(isFresh).then(
+    (answer) => ({answer}),
+    (caught) => ({problem: `The failures and the last hour cannot be read: ${asProblem(caught).message}`}),
+  );
+  drawAll();
+}
+
+/** @type {ViewLoader} */
+export async function overviewView(page, url, isUpdate) {
+  const [proposals] = await Promise.all([readWaiting(), poll()]);
+  const isPictured = hasTargets(page);
+  const picture = isPictured ? await fleetPicture(page, url) : nothing;
+  if (!isUpdate) incidents = {};
+  const read = async () => {
+    await updateIncidents(false);
+    return [await readWaiting(), hasTargets(page)];
+  };
+  return {
+    title: 'Overview',
+    hasBanners: true,
+    async start(left) {
+      await updateIncidents(!isUpdate);
+      refreshing(page, read, [proposals, isPictured])?.(left);
+    },
+    content: html`<div class="overview">
+      ${showStatus(() => headline(page))}
+      <div class="halves">
+        <div>
+          ${picture}
+          ${showStatus(() => (incidents.answer ? failures(page, incidents.answer.failures) : problemLine(incidents.problem)))}
+          <section class="last-hour">
+            ${showStatus(() => (incidents.answer ? lastHour(page, incidents.answer.last_hour) : nothing))}
+          </section>
+        </div>
+        <div class="beside">
+          ${waitingProposals(proposals)} ${showStatus(() => openRollouts(ownReconcilers(page)))}
+          <section>
+            <h2>Unconfirmed commits and recent rollbacks</h2>
+            ${deadlineList}
+          </section>
+        </div>
+      </div>
+    </div>`,
+  };
+}
