@@ -146,6 +146,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     PrintedInventory.goals(),
                     Rollbacks.goals(),
                     GrantedCalls.goals(),
+                    FleetCounts.goals(),
                     RedisReach.goals(),
                     RedisReconcilers.goals(),
                     RedisWaves.goals(),

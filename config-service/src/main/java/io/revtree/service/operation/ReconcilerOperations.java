@@ -309,9 +309,7 @@ public interface ReconcilerOperations {
             implements Operation<Fleet> {
         @Override
         public Fleet run(Context call) {
-            if (offset < 0) {
-                throw new IllegalArgumentException("offset must not be negative");
-            } else if (at != null && call.tree().ref(RefKind.BRANCH, at) == null) {
+            if (at != null && call.tree().ref(RefKind.BRANCH, at) == null) {
                 throw new RevisionNotFoundException("at names no branch; only the head of a branch has targets");
             }
             return call.tree().fleet(new FleetQuery(at == null ? call.tree().branch() : at, by, group, offset));

@@ -147,7 +147,7 @@ export async function overviewView(page, url, isUpdate) {
         <div class="beside">
           ${waitingProposals(proposals)} ${showStatus(() => openRollouts(ownReconcilers(page)))}
           <section>
-            <h2>Unconfirmed commits and recent rollbacks</h2>
+            <h2>Unconfirmed commits and rollbacks</h2>
             ${deadlineList}
           </section>
         </div>

@@ -71,7 +71,7 @@ function card({id, counts, targets}, by, hasNames) {
   const size = sizeOf(counts);
   const title = html`<bdi class=${id.startsWith('=') ? '' : 'unset'} title=${name}>${name}</bdi>
     <span class="counts">${shortCounts(counts)}</span>
-    <span class="size">${number(size)}<span class="unseen"> in all</span></span>`;
+    <span class="size">${counts.applied < size ? 'of ' : nothing}${number(size)}</span>`;
   return targets.length
     ? html`<li class=${size >= WIDE_MIN ? 'wide' : ''}>
         <h3>${title}</h3>

@@ -35,7 +35,7 @@ export const square = (state) => html`<i class="square ${state}" aria-hidden="tr
  */
 export const legend = (counts) =>
   html`<ul class="legend" aria-label="Targets by state">
-    ${present(counts).map((state) => html`<li>${square(state)} <b>${number(counts[state])}</b> ${WORDS[state]}</li>`)}
+    ${present(counts).map((state) => html`<li>${square(state)} <span><b>${number(counts[state])}</b> ${WORDS[state]}</span></li>`)}
   </ul>`;
 
 /**
@@ -48,7 +48,7 @@ export const shortCounts = (counts) =>
     .map(
       (state) =>
         html`<span title=${WORDS[state]}
-          >${square(state)} ${number(counts[state])}<span class="unseen"> ${WORDS[state]},</span></span
+          >${square(state)} ${number(counts[state])}<span class="unseen"> ${WORDS[state]}</span></span
         >`,
     );
 
@@ -57,7 +57,7 @@ export const shortCounts = (counts) =>
  * @param {StateCounts} counts
  */
 export function bar(counts) {
-  const states = present(counts);
+  const states = present(counts).reverse(); // the applied ones grow from the left, like any progress
   const shares = states.map((state) => Math.max(SHARE_MIN, (100 * counts[state]) / sizeOf(counts)));
   /** @param {number} end */
   const sum = (end) => shares.slice(0, end).reduce((all, share) => all + share, 0);

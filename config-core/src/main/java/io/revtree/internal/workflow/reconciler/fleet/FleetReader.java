@@ -49,8 +49,7 @@ public final class FleetReader {
         }
     }
 
-    /** An entry has the path of each target, so it must give way when memory is short. */
-    private final Map<Question, SoftReference<Known>> kept = new ConcurrentHashMap<>();
+    private final Map<Question, Slot> slots = new ConcurrentHashMap<>();
 
     /**
      * Returns a page of the fleet.
@@ -62,29 +61,36 @@ public final class FleetReader {
         if (parts.isEmpty()) {
             return Fleet.EMPTY;
         }
-        FleetCensus census = census(query, parts, readable);
+        // A commit can land between the reports of two reconcilers.
+        Part newest = Collections.max(parts, Comparator.comparingLong(part -> part.head.commit().sequence()));
+        Question question = new Question(query.branch(), newest.visible, query.by());
+        if (slots.size() >= KEPT_MAX && !slots.containsKey(question)) {
+            slots.clear();
+        }
+        FleetCensus census =
+                slots.computeIfAbsent(question, unused -> new Slot()).census(parts, newest, readable, query.by());
         String group = query.group();
         return group == null ? census.page(query.offset()) : census.page(group, query.offset());
     }
 
-    private FleetCensus census(FleetQuery query, List<Part> parts, NodeSet readable) {
-        // A commit can land between the reports of two reconcilers.
-        Part newest = Collections.max(parts, Comparator.comparingLong(part -> part.head.commit().sequence()));
-        Question question = new Question(query.branch(), newest.visible, query.by());
-        SoftReference<Known> entry = kept.get(question);
-        Known last = entry == null ? null : entry.get();
-        if (last != null && last.isFor(parts)) {
-            return last.census;
+    /** The last answer to one question. Callers who ask it at the same time wait for one count. */
+    private static final class Slot {
+
+        /** It has the path of each target, so it must give way when memory is short. */
+        private SoftReference<@Nullable Known> known = new SoftReference<>(null);
+
+        synchronized FleetCensus census(List<Part> parts, Part newest, NodeSet readable, @Nullable String by) {
+            Known last = known.get();
+            if (last != null && last.isFor(parts)) {
+                return last.census;
+            }
+            List<TargetPattern> patterns = parts.stream().map(Part::pattern).distinct().toList();
+            TargetGroups groups = last != null && last.census.groups().isFor(newest.head, patterns)
+                    ? last.census.groups()
+                    : new TargetGroups(newest.head, patterns, readable, newest.visible, by);
+            FleetCensus census = new FleetCensus(groups, parts);
+            known = new SoftReference<>(new Known(parts, census));
+            return census;
         }
-        List<TargetPattern> patterns = parts.stream().map(Part::pattern).distinct().toList();
-        TargetGroups groups = last != null && last.census.groups().isFor(newest.head, patterns)
-                ? last.census.groups()
-                : new TargetGroups(newest.head, patterns, readable, newest.visible, query.by());
-        FleetCensus census = new FleetCensus(groups, parts);
-        if (entry == null && kept.size() >= KEPT_MAX) {
-            kept.clear();
-        }
-        kept.put(question, new SoftReference<>(new Known(parts, census)));
-        return census;
     }
 }
