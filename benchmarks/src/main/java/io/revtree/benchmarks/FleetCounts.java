@@ -92,23 +92,23 @@ public class FleetCounts extends SideBySide {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         String token = tokens.add(caller, caller.equals("admin") ? Role.ADMIN : Role.READ);
         Path access = Files.writeString(folder.resolve("access.yaml"), ACCESS);
-            try (ConfigRoot root = ConfigRoot.builder(filled()).load();
-                    RevtreeServer server = RevtreeServer.builder(root)
-                            .tokens(tokens)
-                            .access(AccessFile.open(access, root))
-                            .start()) {
-                var unusedStart = time(server.uri() + "/v1/caller", token);
-                String url = server.uri() + "/v1/fleet" + (by.equals("container") ? "" : "?by=" + by);
-                Cost cold = time(url, token);
-                times.coldMillis = cold.millis;
-                times.coldProcessorMillis = cold.processorMillis;
-                root.setField("/districts/d0/routers/r0", "description", caller + by);
-                Cost afterCommit = time(url, token);
-                times.afterCommitMillis = afterCommit.millis;
-                times.afterCommitProcessorMillis = afterCommit.processorMillis;
-                for (int i = 0; i < REPETITIONS; i++) {
-                    times.unchangedMillis += time(url, token).millis / REPETITIONS;
-                }
+        try (ConfigRoot root = ConfigRoot.builder(filled()).load();
+                RevtreeServer server = RevtreeServer.builder(root)
+                        .tokens(tokens)
+                        .access(AccessFile.open(access, root))
+                        .start()) {
+            var unusedStart = time(server.uri() + "/v1/caller", token);
+            String url = server.uri() + "/v1/fleet" + (by.equals("container") ? "" : "?by=" + by);
+            Cost cold = time(url, token);
+            times.coldMillis = cold.millis;
+            times.coldProcessorMillis = cold.processorMillis;
+            root.setField("/districts/d0/routers/r0", "description", caller + by);
+            Cost afterCommit = time(url, token);
+            times.afterCommitMillis = afterCommit.millis;
+            times.afterCommitProcessorMillis = afterCommit.processorMillis;
+            for (int i = 0; i < REPETITIONS; i++) {
+                times.unchangedMillis += time(url, token).millis / REPETITIONS;
+            }
         } finally {
             FreshStore.delete(folder);
         }
@@ -124,7 +124,8 @@ public class FleetCounts extends SideBySide {
     }
 
     private static void fill(KvStore store) throws InterruptedException {
-        Backbone.Builder tree = Backbone.newBuilder().setDefaults(Preset.newBuilder().setMtu(1500));
+        Backbone.Builder tree =
+                Backbone.newBuilder().setDefaults(Preset.newBuilder().setMtu(1500));
         for (int role = 0; role < ROLES; role++) {
             tree.addRoles(Preset.newBuilder().setName("role" + role).setFirmware("24." + role));
         }
@@ -139,7 +140,9 @@ public class FleetCounts extends SideBySide {
                         .concurrency(256)
                         .collectGarbage(false)
                         .start(target -> {})) {
-            if (!root.reconcilers().await(push.name(), "main", Duration.ofMinutes(10)).isComplete()) {
+            if (!root.reconcilers()
+                    .await(push.name(), "main", Duration.ofMinutes(10))
+                    .isComplete()) {
                 throw new IllegalStateException("the routers were not applied");
             }
         }

@@ -39,14 +39,18 @@ import org.junit.jupiter.api.io.TempDir;
 class FleetTest {
 
     private static final List<String> AACHEN = List.of("/sites/aachen/**");
-    private static final Grant APPROVER =
-            new Grant(List.of("/**"), List.of(), List.of(), AACHEN, Grant.ALL_BRANCHES);
+    private static final Grant APPROVER = new Grant(List.of("/**"), List.of(), List.of(), AACHEN, Grant.ALL_BRANCHES);
     private static final Map<String, Grant> GRANTS = Map.of(
-            "all", Grant.reading("/**"),
-            "team", Grant.reading("/sites/aachen/**", "/roles/edge"),
-            "writer", new Grant(List.of("/**"), AACHEN, List.of(), AACHEN, Grant.ALL_BRANCHES),
-            "first", APPROVER,
-            "second", APPROVER);
+            "all",
+            Grant.reading("/**"),
+            "team",
+            Grant.reading("/sites/aachen/**", "/roles/edge"),
+            "writer",
+            new Grant(List.of("/**"), AACHEN, List.of(), AACHEN, Grant.ALL_BRANCHES),
+            "first",
+            APPROVER,
+            "second",
+            APPROVER);
 
     private final KvStore store = ServedNetwork.memory();
     private final List<Runnable> closers = new ArrayList<>(List.of(store::close));
@@ -81,7 +85,8 @@ class FleetTest {
             }
         };
         return new RootService(root, false)
-                .as(new Access(root, () -> policy, caller -> caller).permit(new Identity(name, Identity.Ceiling.WRITE), Audit.NONE));
+                .as(new Access(root, () -> policy, caller -> caller)
+                        .permit(new Identity(name, Identity.Ceiling.WRITE), Audit.NONE));
     }
 
     private static Fleet fleet(ConfigRoot root, String caller, @Nullable String by) {
@@ -97,7 +102,8 @@ class FleetTest {
     @Test
     void troubledGroupsComeFirstAndTheAnswerFollowsTheTree() {
         ConfigRoot root = reconciled(10, 3);
-        assertThat(sizes(fleet(root, "all", null))).containsExactly("=/sites/aachen/hosts 10", "=/sites/bologna/hosts 3");
+        assertThat(sizes(fleet(root, "all", null)))
+                .containsExactly("=/sites/aachen/hosts 10", "=/sites/bologna/hosts 3");
         assertThat(sizes(fleet(root, "all", "vlan"))).containsExactly("unset 13");
 
         SiteFleet.fail(root, path(1, 2));
@@ -152,14 +158,19 @@ class FleetTest {
         TreeService tree = as(root, "all");
 
         Fleet first = fleet(root, "all", null);
-        assertThat(first.groups()).hasSize(Fleet.GROUPS_MAX).allMatch(group -> group.targets().isEmpty());
+        assertThat(first.groups())
+                .hasSize(Fleet.GROUPS_MAX)
+                .allMatch(group -> group.targets().isEmpty());
         assertThat(first.nextOffset()).isEqualTo(Fleet.GROUPS_MAX);
         Fleet last = tree.fleet(new FleetQuery("main", null, null, Fleet.GROUPS_MAX));
         assertThat(last.groups()).hasSize(1);
         assertThat(last.nextOffset()).isNull();
 
         String id = first.groups().get(0).id();
-        assertThat(tree.fleet(new FleetQuery("main", null, id, 0)).groups().get(0).targets())
+        assertThat(tree.fleet(new FleetQuery("main", null, id, 0))
+                        .groups()
+                        .get(0)
+                        .targets())
                 .hasSize(Fleet.MEMBERS_MAX)
                 .startsWith(new FleetTarget(path(0, 2_000), State.FAILING), new FleetTarget(path(0, 1), State.APPLIED));
         Fleet end = tree.fleet(new FleetQuery("main", null, id, Fleet.LISTED_MAX - Fleet.MEMBERS_MAX));
@@ -173,7 +184,8 @@ class FleetTest {
             Reconciler.builder(root, "push", "/hosts/*", Message.class)
                     .start(target -> {})
                     .close();
-            Function<String, Fleet> by = field -> new RootService(root, false).fleet(new FleetQuery("main", field, null, 0));
+            Function<String, Fleet> by =
+                    field -> new RootService(root, false).fleet(new FleetQuery("main", field, null, 0));
 
             assertThat(by.apply("mtu").fields()).containsExactly("firmware", "mtu", "dhcp", "fixed", "group");
             assertThat(sizes(by.apply("ntp.server"))).containsExactly("=ntp.example.net 4");

@@ -65,7 +65,9 @@ class PageFleetIT {
 
                 SiteFleet.fail(root, path(1, 5));
                 browser.find(".fleet-groups > :first-child .failing[aria-label='bol-0005: failing']");
-                assertThat(focusedPath(browser)).as("after the groups changed places").isEqualTo(path(1, 5));
+                assertThat(focusedPath(browser))
+                        .as("after the groups changed places")
+                        .isEqualTo(path(1, 5));
                 browser.find(".failure");
                 checkAccessibility(browser);
                 browser.press(Keys.ENTER);
@@ -112,7 +114,10 @@ class PageFleetIT {
             ConfigRoot root = network.root;
             SiteFleet.start(root).close();
             try (Reconciler push = SiteFleet.start(
-                    root, "push", SiteFleet.HOSTS, builder -> builder.waves("1,100%").soak(Duration.ofHours(1)))) {
+                    root,
+                    "push",
+                    SiteFleet.HOSTS,
+                    builder -> builder.waves("1,100%").soak(Duration.ofHours(1)))) {
                 browser.go("/");
                 browser.find(".for-you", "No proposal waits for you.");
 

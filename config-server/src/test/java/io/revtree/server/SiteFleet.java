@@ -61,12 +61,13 @@ final class SiteFleet {
 
     /** Creates a tree whose sites have given numbers of hosts. */
     static ConfigRoot create(KvStore store, int... hosts) {
-        StringBuilder nodes = new StringBuilder(
-                "roles { name: 'core' firmware: '25.12' } roles { name: 'edge' firmware: '24.10' }");
+        StringBuilder nodes =
+                new StringBuilder("roles { name: 'core' firmware: '25.12' } roles { name: 'edge' firmware: '24.10' }");
         for (int site = 0; site < hosts.length; site++) {
             nodes.append("sites { name: '%s'".formatted(site(site)));
             for (int i = 1; i <= hosts[site]; i++) {
-                nodes.append(" hosts { name: '%s' role: '%s' }".formatted(host(site, i), i % 10 == 0 ? "core" : "edge"));
+                nodes.append(
+                        " hosts { name: '%s' role: '%s' }".formatted(host(site, i), i % 10 == 0 ? "core" : "edge"));
             }
             nodes.append("}");
         }
@@ -111,7 +112,8 @@ final class SiteFleet {
     /** Gives hosts a VLAN that the reconciler push refuses, and waits until they have failed. */
     static void fail(ConfigRoot root, String... hosts) {
         long before = root.reconcilers().status("push").failing();
-        root.with(CommitOptions.standard().message("Move to VLAN 4010")).transactVoid(edit -> List.of(hosts).forEach(host -> edit.setField(host, "vlan", 4010)));
+        root.with(CommitOptions.standard().message("Move to VLAN 4010"))
+                .transactVoid(edit -> List.of(hosts).forEach(host -> edit.setField(host, "vlan", 4010)));
         await(root, "push", status -> status.failing() == before + hosts.length);
     }
 

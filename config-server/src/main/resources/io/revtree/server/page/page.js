@@ -317,9 +317,9 @@ function frame(url, content) {
       <button class="menu" aria-expanded=${isMenuOpen} @click=${toggleMenu}>Menu</button>
       <nav aria-label="Main">
         ${link('/overview', 'Overview')}
-<a href=${places.href('/')} aria-current=${isInTree ? 'page' : nothing}>Tree</a>
-${link('/log', 'History')} ${link('/branches', 'Branches')}
-        ${link('/compare', 'Compare')} ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
+        <a href=${places.href('/')} aria-current=${isInTree ? 'page' : nothing}>Tree</a>
+        ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
+        ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
       </nav>
       <form role="search" @submit=${(/** @type {Event} */ event) => search(url, entered(submitted(event), 'text'))}>
         <input

@@ -36,7 +36,9 @@ record RemoteProposals(Connection connection) implements Proposals {
     @Override
     public List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus) {
         try {
-            return connection.call(new ListProposals(hasEnded, path, hasStatus, false)).proposals();
+            return connection
+                    .call(new ListProposals(hasEnded, path, hasStatus, false))
+                    .proposals();
         } catch (ConfigException e) {
             if (!hasStatus || RequestException.kindOf(e) != FaultKind.INVALID) {
                 throw e;

@@ -39,7 +39,8 @@ public interface ProposalOperations {
      * @param waiting selects those of these 100 that the caller can land, or that lack an approval which the caller can give
      */
     @Served(rpc = "ListProposals", method = "GET", path = "/v1/proposals", role = READ)
-    record ListProposals(boolean all, @Nullable String path, boolean status, boolean waiting) implements Operation<ProposalList> {
+    record ListProposals(boolean all, @Nullable String path, boolean status, boolean waiting)
+            implements Operation<ProposalList> {
         @Override
         public ProposalList run(Context call) {
             Proposals proposals = call.tree().proposals();

@@ -305,8 +305,11 @@ public interface ReconcilerOperations {
      * @param offset the number of groups to skip, or of targets in that one group
      */
     @Served(rpc = "GetFleet", method = "GET", path = "/v1/fleet", role = READ)
-    record GetFleet(@Nullable String at, @Nullable String by, @Nullable String group, int offset)
-            implements Operation<Fleet> {
+    record GetFleet(
+            @Nullable String at,
+            @Nullable String by,
+            @Nullable String group,
+            int offset) implements Operation<Fleet> {
         @Override
         public Fleet run(Context call) {
             if (at != null && call.tree().ref(RefKind.BRANCH, at) == null) {

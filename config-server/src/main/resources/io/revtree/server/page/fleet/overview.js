@@ -72,7 +72,9 @@ const sentence = (text) =>
 function applied(page) {
   if (!ownReconcilers(page).length) return page.caller.reads_all ? 'No reconciler is known.' : nothing;
   const age = page.isOffline || isUnknown() ? ' at the last answer' : '';
-  return total('targets') ? `${number(total('applied'))} of ${some(total('targets'), 'target')} applied${age}.` : nothing;
+  return total('targets')
+    ? `${number(total('applied'))} of ${some(total('targets'), 'target')} applied${age}.`
+    : nothing;
 }
 
 /**

@@ -143,8 +143,7 @@ export async function fleetPicture(page, url) {
           <h2>Fleet <small>${some(sizeOf(counts), 'target')}</small></h2>
           ${chooser(page, fleet.fields, choice.by)} ${legend(counts)}
         </header>
-        ${problemLine(refusal)} ${choice.group ? members(fleet, choice) : groups(fleet, choice)}
-        ${pager(fleet, choice)}`;
+        ${problemLine(refusal)} ${choice.group ? members(fleet, choice) : groups(fleet, choice)} ${pager(fleet, choice)}`;
     })}
   </section>`;
 }

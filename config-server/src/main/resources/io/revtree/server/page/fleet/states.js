@@ -35,7 +35,12 @@ export const square = (state) => html`<i class="square ${state}" aria-hidden="tr
  */
 export const legend = (counts) =>
   html`<ul class="legend" aria-label="Targets by state">
-    ${present(counts).map((state) => html`<li>${square(state)} <span><b>${number(counts[state])}</b> ${WORDS[state]}</span></li>`)}
+    ${present(counts).map(
+      (state) =>
+        html`<li>
+          ${square(state)} <span><b>${number(counts[state])}</b> ${WORDS[state]}</span>
+        </li>`,
+    )}
   </ul>`;
 
 /**

@@ -89,7 +89,9 @@ public final class CommitState {
 
     /** Returns the node at a path with its layers; null if it does not exist, or its type has none. */
     public @Nullable EffectiveNode heir(ConfigPath path) {
-        return effective == null ? null : effective.heir(LazyPath.of(own.context().rootType(), path));
+        return effective == null
+                ? null
+                : effective.heir(LazyPath.of(own.context().rootType(), path));
     }
 
     /** Returns the nodes at a path and below it that inherit values. */

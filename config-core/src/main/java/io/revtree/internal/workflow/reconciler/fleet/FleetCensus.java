@@ -30,7 +30,8 @@ final class FleetCensus {
         Tally(String id, int nodes) {
             this.id = id;
             this.counts[State.APPLIED.ordinal()] = nodes;
-            boolean isNumber = id.length() > 1 && id.length() < 19 && id.chars().skip(1).allMatch(c -> c >= '0' && c <= '9');
+            boolean isNumber =
+                    id.length() > 1 && id.length() < 19 && id.chars().skip(1).allMatch(c -> c >= '0' && c <= '9');
             this.number = isNumber ? Long.parseLong(id.substring(1)) : Long.MAX_VALUE;
         }
 
@@ -53,7 +54,8 @@ final class FleetCensus {
 
     FleetCensus(TargetGroups groups, List<FleetReader.Part> parts) {
         this.groups = groups;
-        groups.ids().forEach(id -> tallies.put(id, new Tally(id, groups.paths(id).size())));
+        groups.ids()
+                .forEach(id -> tallies.put(id, new Tally(id, groups.paths(id).size())));
         Map<String, String> ids = new LinkedHashMap<>();
         for (FleetReader.Part part : parts) {
             TargetPattern pattern = part.pattern();
@@ -103,7 +105,8 @@ final class FleetCensus {
         // A pass for each state ends with the page, where sorting would need the whole group.
         Stream<FleetTarget> urgentFirst = Stream.of(State.values())
                 .filter(state -> tally.count(state) > 0)
-                .flatMap(state -> targets(tally).filter(each -> each.state() == state).limit(tally.count(state)));
+                .flatMap(state ->
+                        targets(tally).filter(each -> each.state() == state).limit(tally.count(state)));
         return fleet(
                 List.of(group(tally, urgentFirst.skip(offset).limit(Fleet.MEMBERS_MAX))),
                 next(offset, Fleet.MEMBERS_MAX, groups.paths(id).size() + tally.removed.size()));

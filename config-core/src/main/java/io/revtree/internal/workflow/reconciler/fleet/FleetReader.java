@@ -26,7 +26,8 @@ public final class FleetReader {
      *
      * @param pending the states of the targets that are not applied; the same object for as long as the report is valid
      */
-    public record Part(TargetPattern pattern, CommitState head, VisibleTargets visible, Map<String, Fleet.State> pending) {
+    public record Part(
+            TargetPattern pattern, CommitState head, VisibleTargets visible, Map<String, Fleet.State> pending) {
 
         /** Returns the share of a report, given whether an instance is alive. Throws if the reconciler cannot work. */
         public static Part of(LedgerReport report, boolean hasInstance) {
@@ -38,7 +39,8 @@ public final class FleetReader {
         }
     }
 
-    private record Question(String branch, VisibleTargets visible, @Nullable String by) {}
+    private record Question(
+            String branch, VisibleTargets visible, @Nullable String by) {}
 
     private record Known(List<Part> parts, FleetCensus census) {
 
@@ -62,7 +64,8 @@ public final class FleetReader {
             return Fleet.EMPTY;
         }
         // A commit can land between the reports of two reconcilers.
-        Part newest = Collections.max(parts, Comparator.comparingLong(part -> part.head.commit().sequence()));
+        Part newest = Collections.max(
+                parts, Comparator.comparingLong(part -> part.head.commit().sequence()));
         Question question = new Question(query.branch(), newest.visible, query.by());
         if (slots.size() >= KEPT_MAX && !slots.containsKey(question)) {
             slots.clear();
@@ -84,7 +87,8 @@ public final class FleetReader {
             if (last != null && last.isFor(parts)) {
                 return last.census;
             }
-            List<TargetPattern> patterns = parts.stream().map(Part::pattern).distinct().toList();
+            List<TargetPattern> patterns =
+                    parts.stream().map(Part::pattern).distinct().toList();
             TargetGroups groups = last != null && last.census.groups().isFor(newest.head, patterns)
                     ? last.census.groups()
                     : new TargetGroups(newest.head, patterns, readable, newest.visible, by);

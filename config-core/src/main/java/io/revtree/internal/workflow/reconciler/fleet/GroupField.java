@@ -86,7 +86,8 @@ final class GroupField {
         try {
             NestedValue place = NestedValue.of(types, tree.read(path, 0)).at(field);
             // The field may be a secret in the targets of another pattern.
-            boolean isPlain = !place.isSecret() && !place.isWholeList() && (place.messageType() == null || place.isFree());
+            boolean isPlain =
+                    !place.isSecret() && !place.isWholeList() && (place.messageType() == null || place.isFree());
             return isPlain && place.value() != null ? place.text() : "";
         } catch (InvalidPathException e) {
             return ""; // another type, or free JSON of another shape

@@ -30,7 +30,11 @@ final class TargetGroups {
 
     /** @param by the field whose values are the groups; null for the containers, which needs only the keys of the nodes */
     TargetGroups(
-            CommitState head, List<TargetPattern> patterns, NodeSet readable, VisibleTargets visible, @Nullable String by) {
+            CommitState head,
+            List<TargetPattern> patterns,
+            NodeSet readable,
+            VisibleTargets visible,
+            @Nullable String by) {
         this.commit = head.commit().id();
         this.patterns = patterns;
         this.field = by == null ? null : new GroupField(by, patterns, head, readable);

@@ -185,7 +185,8 @@ public record VisibleReconcilers(
             try {
                 ledgers.reader(name)
                         .ask((report, holder) -> Optional.of(report)
-                                .filter(whole -> whole.records().settings().branch().equals(query.branch()))
+                                .filter(whole ->
+                                        whole.records().settings().branch().equals(query.branch()))
                                 .map(whole -> FleetReader.Part.of(shown(whole), holder.instance() != null)))
                         .ifPresent(parts::add);
             } catch (ReconcilerException | CorruptObjectException e) {
