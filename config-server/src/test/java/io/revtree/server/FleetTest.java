@@ -164,7 +164,7 @@ class FleetTest {
         assertThat(first.nextOffset()).isEqualTo(Fleet.GROUPS_MAX);
         Fleet last = tree.fleet(new FleetQuery("main", null, null, Fleet.GROUPS_MAX));
         assertThat(last.groups()).hasSize(1);
-        assertThat(last.nextOffset()).isNull();
+        assertThat(last.nextOffset()).isZero();
 
         String id = first.groups().get(0).id();
         assertThat(tree.fleet(new FleetQuery("main", null, id, 0))
@@ -175,7 +175,7 @@ class FleetTest {
                 .startsWith(new FleetTarget(path(0, 2_000), State.FAILING), new FleetTarget(path(0, 1), State.APPLIED));
         Fleet end = tree.fleet(new FleetQuery("main", null, id, Fleet.LISTED_MAX - Fleet.MEMBERS_MAX));
         assertThat(end.groups().get(0).targets()).endsWith(new FleetTarget(path(0, Fleet.LISTED_MAX), State.APPLIED));
-        assertThat(end.nextOffset()).isNull();
+        assertThat(end.nextOffset()).isZero();
     }
 
     @Test

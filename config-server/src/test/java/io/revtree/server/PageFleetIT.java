@@ -97,6 +97,8 @@ class PageFleetIT {
             assertThat(browser.all(".squares")).isEmpty();
             checkAccessibility(browser);
 
+            browser.find(".headline a", "See the causes").click();
+            browser.find(".failure a:focus");
             browser.find(".barred a", "aachen").click();
             browser.find(".members .squares > :first-child", "aac-2000");
             assertThat(browser.violations()).isEmpty();

@@ -120,7 +120,7 @@ class PagePicturesIT {
                 root.reconcilers().passWave("push", 1, 1);
                 propose(root, "Ben", "Move aac-0007 to the guest VLAN", SiteFleet.path(0, 7));
                 propose(root, "Olga", "Give esp-0042 a VLAN of its own", SiteFleet.path(4, 42));
-                browser.resize(1400, 930);
+                browser.resize(1400, 774);
                 browser.go("/");
                 browser.find(".open-rollouts", "Wave 2");
                 browser.find(".open-rollouts", "soaking");

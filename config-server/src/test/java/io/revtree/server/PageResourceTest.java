@@ -47,6 +47,7 @@ class PageResourceTest {
                         PROXY + "/page/deadlines.css",
                         PROXY + "/page/proposals.css",
                         PROXY + "/page/overview.css",
+                        PROXY + "/page/fleet.css",
                         PROXY + "/page/page.js");
     }
 

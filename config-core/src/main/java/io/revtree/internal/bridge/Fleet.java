@@ -1,7 +1,6 @@
 package io.revtree.internal.bridge;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The readable targets of a branch's reconcilers, counted by group and state. A path that several reconcilers have counts once, in its most
@@ -11,14 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param counts the numbers of all targets
  * @param groupCount the number of all groups
  * @param groups at most {@value #GROUPS_MAX} groups: first those with most failing and drifted targets, then the others by name
- * @param nextOffset the offset of the next page; null for the last one
+ * @param nextOffset the offset of the next page; 0 for the last one
  */
-public record Fleet(
-        List<String> fields,
-        StateCounts counts,
-        int groupCount,
-        List<FleetGroup> groups,
-        @Nullable Integer nextOffset) {
+public record Fleet(List<String> fields, StateCounts counts, int groupCount, List<FleetGroup> groups, int nextOffset) {
 
     /** The number of groups on a page. */
     public static final int GROUPS_MAX = 60;
@@ -30,7 +24,7 @@ public record Fleet(
     public static final int MEMBERS_MAX = 300;
 
     /** The fleet without targets. */
-    public static final Fleet EMPTY = new Fleet(List.of(), new StateCounts(0, 0, 0, 0, 0, 0), 0, List.of(), null);
+    public static final Fleet EMPTY = new Fleet(List.of(), new StateCounts(0, 0, 0, 0, 0, 0), 0, List.of(), 0);
 
     /** The state of a target, from the most urgent one on. */
     public enum State {

@@ -4,7 +4,7 @@ import {number, some, withoutColours} from '../data/texts.js';
 import {asProblem} from '../client/api.js';
 import * as places from '../client/places.js';
 import {maySteer} from '../client/rights.js';
-import {problemLine} from '../widgets/dom.js';
+import {element, problemLine, refocus} from '../widgets/dom.js';
 import {alarms, isUnknown, stoppages, total} from '../workflows/alarms.js';
 import {deadlineList, deadlineNews} from '../workflows/deadlines.js';
 import {remediesLink} from '../workflows/halts.js';
@@ -91,6 +91,16 @@ const stoppageLines = (reconciler) =>
       </p>`,
   );
 
+/**
+ * Goes to the failures, which a large fleet pushes out of view.
+ * @param {Event} event
+ */
+function showFailures(event) {
+  event.preventDefault();
+  element('.failure')?.scrollIntoView();
+  refocus(element('.failure a'));
+}
+
 /** @param {Page} page */
 function headline(page) {
   const [style, words] = verdict(page);
@@ -99,6 +109,7 @@ function headline(page) {
     <p>
       <b><bdi>${treeName(page.caller)}</bdi></b
       >: ${applied(page)} ${page.caller.reads_all ? nothing : 'You see only your part.'}
+${incidents.answer?.failures.length ? html`<a href="#failures" @click=${showFailures}>See the causes</a>` : nothing}
     </p>
     ${ownReconcilers(page).map(stoppageLines)}
   </div>`;

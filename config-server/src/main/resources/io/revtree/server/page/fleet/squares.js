@@ -5,15 +5,28 @@ import {element} from '../widgets/dom.js';
 import {square, WORDS} from './states.js';
 
 /**
+ * Returns the parts of the paths that tell some targets apart, since each site can have a host of the same key.
+ * @param {FleetTarget[]} targets
+ */
+function namesOf(targets) {
+  const paths = targets.map(({path}) => places.segments(path));
+  const keys = paths.map((parts) => places.name(parts.at(-1) ?? ''));
+  if (new Set(keys).size === keys.length) return keys;
+  const differs = paths[0].map((part, i) => paths.some((other) => other[i] !== part));
+  return paths.map((parts) => parts.filter((_, i) => differs[i] ?? true).map(places.name).join('/'));
+}
+
+/**
  * @param {FleetTarget[]} targets
  * @param {string} name the name of their group
  * @param {boolean} hasNames whether each square has its target's key beside it
  */
 export function squares(targets, name, hasNames) {
+  const names = namesOf(targets);
   return html`<div class=${hasNames ? 'squares named' : 'squares'} role="toolbar" aria-label=${name} @keydown=${move}>
     ${targets.map(({path, state}, i) => {
       const style = /** @type {keyof StateCounts} */ (state.toLowerCase());
-      const [href, key, stop] = [places.href(path), places.title(path), i ? -1 : 0];
+      const [href, key, stop] = [places.href(path), names[i], i ? -1 : 0];
       const title = `${path}: ${WORDS[style]}`;
       return hasNames
         ? html`<a href=${href} tabindex=${stop} title=${title}

@@ -7,15 +7,14 @@ import io.revtree.internal.bridge.Fleet.State;
 import io.revtree.internal.bridge.Fleet.StateCounts;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The states of the targets in each group, at one moment. Its cost follows the groups and the pending targets. Immutable. */
 final class FleetCensus {
@@ -23,20 +22,38 @@ final class FleetCensus {
     /** The targets of one group. Those in no other state are applied. */
     private static final class Tally {
         final String id;
-        final int[] counts = new int[State.values().length];
+        final Map<State, Integer> counts = new EnumMap<>(State.class);
         final List<String> removed = new ArrayList<>();
         final long number;
 
         Tally(String id, int nodes) {
             this.id = id;
-            this.counts[State.APPLIED.ordinal()] = nodes;
+            add(State.APPLIED, nodes);
             boolean isNumber =
                     id.length() > 1 && id.length() < 19 && id.chars().skip(1).allMatch(c -> c >= '0' && c <= '9');
             this.number = isNumber ? Long.parseLong(id.substring(1)) : Long.MAX_VALUE;
         }
 
         int count(State state) {
-            return counts[state.ordinal()];
+            return counts.getOrDefault(state, 0);
+        }
+
+        int size() {
+            return counts.values().stream().mapToInt(Integer::intValue).sum();
+        }
+
+        void add(State state, int more) {
+            counts.merge(state, more, Integer::sum);
+        }
+
+        StateCounts toRecord() {
+            return new StateCounts(
+                    count(State.FAILING),
+                    count(State.DRIFTED),
+                    count(State.RUNNING),
+                    count(State.DUE),
+                    count(State.HELD),
+                    count(State.APPLIED));
         }
     }
 
@@ -50,7 +67,7 @@ final class FleetCensus {
     private final Map<String, State> pending = new HashMap<>();
     private final Map<String, Tally> tallies = new HashMap<>();
     private final List<Tally> sorted;
-    private final int[] totals = new int[State.values().length];
+    private final Tally total = new Tally("", 0);
 
     FleetCensus(TargetGroups groups, List<FleetReader.Part> parts) {
         this.groups = groups;
@@ -66,19 +83,15 @@ final class FleetCensus {
         }
         ids.forEach((path, id) -> {
             Tally tally = tallies.computeIfAbsent(id, first -> new Tally(id, 0));
-            tally.counts[stateOf(path).ordinal()]++;
+            tally.add(stateOf(path), 1);
             if (groups.has(path)) {
-                tally.counts[State.APPLIED.ordinal()]--;
+                tally.add(State.APPLIED, -1);
             } else {
                 tally.removed.add(path);
             }
         });
         this.sorted = tallies.values().stream().sorted(TROUBLED_FIRST).toList();
-        for (Tally tally : sorted) {
-            for (int i = 0; i < totals.length; i++) {
-                totals[i] += tally.counts[i];
-            }
-        }
+        sorted.forEach(tally -> tally.counts.forEach(total::add));
     }
 
     TargetGroups groups() {
@@ -87,7 +100,7 @@ final class FleetCensus {
 
     /** Returns a page of the groups. */
     Fleet page(int offset) {
-        boolean isListed = Arrays.stream(totals).sum() <= Fleet.LISTED_MAX;
+        boolean isListed = total.size() <= Fleet.LISTED_MAX;
         List<FleetGroup> page = sorted.stream()
                 .skip(offset)
                 .limit(Fleet.GROUPS_MAX)
@@ -100,7 +113,7 @@ final class FleetCensus {
     Fleet page(String id, int offset) {
         Tally tally = tallies.get(id);
         if (tally == null) {
-            return fleet(List.of(), null);
+            return fleet(List.of(), 0);
         }
         // A pass for each state ends with the page, where sorting would need the whole group.
         Stream<FleetTarget> urgentFirst = Stream.of(State.values())
@@ -109,11 +122,11 @@ final class FleetCensus {
                         targets(tally).filter(each -> each.state() == state).limit(tally.count(state)));
         return fleet(
                 List.of(group(tally, urgentFirst.skip(offset).limit(Fleet.MEMBERS_MAX))),
-                next(offset, Fleet.MEMBERS_MAX, groups.paths(id).size() + tally.removed.size()));
+                next(offset, Fleet.MEMBERS_MAX, tally.size()));
     }
 
-    private static @Nullable Integer next(int offset, int size, int count) {
-        return offset < count - size ? offset + size : null;
+    private static int next(int offset, int size, int count) {
+        return offset < count - size ? offset + size : 0;
     }
 
     private Stream<FleetTarget> targets(Tally tally) {
@@ -125,15 +138,11 @@ final class FleetCensus {
         return pending.getOrDefault(path, State.APPLIED);
     }
 
-    private Fleet fleet(List<FleetGroup> page, @Nullable Integer nextOffset) {
-        return new Fleet(groups.choices(), counts(totals), sorted.size(), page, nextOffset);
+    private Fleet fleet(List<FleetGroup> page, int nextOffset) {
+        return new Fleet(groups.choices(), total.toRecord(), sorted.size(), page, nextOffset);
     }
 
     private static FleetGroup group(Tally tally, Stream<FleetTarget> targets) {
-        return new FleetGroup(tally.id, counts(tally.counts), targets.toList());
-    }
-
-    private static StateCounts counts(int[] byState) {
-        return new StateCounts(byState[0], byState[1], byState[2], byState[3], byState[4], byState[5]);
+        return new FleetGroup(tally.id, tally.toRecord(), targets.toList());
     }
 }

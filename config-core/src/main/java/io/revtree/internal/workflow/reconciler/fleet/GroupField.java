@@ -61,9 +61,14 @@ final class GroupField {
         ChildField container = path.child();
         List<String> key = container == null ? List.of() : container.key().fieldNames();
         return path.type().descriptor().getFields().stream()
-                .filter(each -> each.getType() != FieldDescriptor.Type.BYTES)
+                .filter(each -> each.getType() != FieldDescriptor.Type.BYTES && !holdsJson(each))
                 .map(FieldDescriptor::getName)
                 .filter(name -> !key.equals(List.of(name)) && canGroup(name, pattern, head));
+    }
+
+    private static boolean holdsJson(FieldDescriptor field) {
+        return field.getType() == FieldDescriptor.Type.MESSAGE
+                && field.getMessageType().getFile().getName().equals("google/protobuf/struct.proto");
     }
 
     /** Returns the id of an existing target's group. With a hidden layer, the caller may know only the target's own value. */
