@@ -109,7 +109,7 @@ function headline(page) {
     <p>
       <b><bdi>${treeName(page.caller)}</bdi></b
       >: ${applied(page)} ${page.caller.reads_all ? nothing : 'You see only your part.'}
-${incidents.answer?.failures.length ? html`<a href="#failures" @click=${showFailures}>See the causes</a>` : nothing}
+      ${incidents.answer?.failures.length ? html`<a href="#failures" @click=${showFailures}>See the causes</a>` : nothing}
     </p>
     ${ownReconcilers(page).map(stoppageLines)}
   </div>`;

@@ -13,7 +13,12 @@ function namesOf(targets) {
   const keys = paths.map((parts) => places.name(parts.at(-1) ?? ''));
   if (new Set(keys).size === keys.length) return keys;
   const differs = paths[0].map((part, i) => paths.some((other) => other[i] !== part));
-  return paths.map((parts) => parts.filter((_, i) => differs[i] ?? true).map(places.name).join('/'));
+  return paths.map((parts) =>
+    parts
+      .filter((_, i) => differs[i] ?? true)
+      .map(places.name)
+      .join('/'),
+  );
 }
 
 /**
