@@ -152,6 +152,9 @@ class PageFleetIT {
                         .contains("You see only your part.")
                         .doesNotContain("other");
                 assertThat(rita.traces()).doesNotContain("bologna", "bol-");
+                rita.find(".squares a").click();
+                rita.find("main h1", "aac-");
+                assertThat(rita.driver.getTitle() + rita.find("body").getText()).doesNotContain("other");
             }
             try (Browser sam = network.logIn("sam", Role.WRITE, "/")) {
                 sam.find(".stoppage", "other");

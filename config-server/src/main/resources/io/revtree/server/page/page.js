@@ -7,6 +7,7 @@ import {forgetRights} from './client/rights.js';
 import {forgetStates} from './client/states.js';
 import {keepTextInOrder} from './widgets/direction.js';
 import {element, elements, entered, refocus, submitted} from './widgets/dom.js';
+import {readable} from './widgets/sentences.js';
 import {toasts} from './widgets/toast.js';
 import {mayLeave} from './widgets/unsaved.js';
 import {titleAlarm} from './workflows/alarms.js';
@@ -160,7 +161,7 @@ async function show({isUpdate = false, scroll} = {}) {
     await readCaller(isUpdate);
     const {has_rights} = page.caller;
     if (has_rights) {
-      startPolling(update, drawTitle);
+      startPolling(page, update, drawTitle);
       followDeadlines(update);
       if (!isUpdate || places.route(url).startsWith('/proposals')) countProposals(draw);
     }
@@ -359,7 +360,9 @@ function frame(url, content) {
     </header>
     ${shown?.view?.hasBanners ? nothing : deadlines} ${shown?.view?.hasBanners ? nothing : warnings(page)}
     ${divergence ? branchBar(page, divergence) : nothing}
-    <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>
+    <main id="main">
+      ${notice ? html`<p class="problem notice" role="alert">${readable(notice)}</p>` : nothing}${content}
+    </main>
     ${toasts}`;
 }
 

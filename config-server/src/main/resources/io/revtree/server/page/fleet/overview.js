@@ -3,13 +3,12 @@ import {html, nothing} from '../lit/lit-html.js';
 import {number, some, withoutColours} from '../data/texts.js';
 import {asProblem} from '../client/api.js';
 import * as places from '../client/places.js';
-import {maySteer} from '../client/rights.js';
 import {element, problemLine, refocus} from '../widgets/dom.js';
 import {alarms, isUnknown, stoppages, total} from '../workflows/alarms.js';
 import {deadlineList, deadlineNews} from '../workflows/deadlines.js';
 import {remediesLink} from '../workflows/halts.js';
 import {refreshing} from '../workflows/proposals.js';
-import {drawAll, poll, showStatus, status} from '../workflows/status.js';
+import {drawAll, hasTargets, ownReconcilers, poll, showStatus, status} from '../workflows/status.js';
 import {failures, lastHour, readIncidents} from './incidents.js';
 import {fleetPicture} from './picture.js';
 import {openRollouts, readWaiting, waitingProposals} from './waiting.js';
@@ -17,16 +16,8 @@ import {openRollouts, readWaiting, waitingProposals} from './waiting.js';
 /** @param {Caller} caller */
 export const treeName = (caller) => caller.tree ?? location.host;
 
-/**
- * Returns the reconcilers that concern the user. The server also lists those of other teams, without their targets.
- * @param {Page} page
- */
-const ownReconcilers = (page) =>
-  status.reconcilers.filter(({name, targets}) => targets || page.caller.reads_all || maySteer(page, name));
-
 /** @param {Page} page */
-const hasTargets = (page) =>
-  ownReconcilers(page).some(({branch, targets}) => branch === page.branch && (targets || page.caller.reads_all));
+const hasPicture = (page) => ownReconcilers(page.branch).some((one) => hasTargets(one) || page.caller.reads_all);
 
 /**
  * Returns whether a reconciler of the page's branch concerns the user.
@@ -34,14 +25,7 @@ const hasTargets = (page) =>
  */
 export async function hasFleet(page) {
   if (!status.isRead) await poll();
-  return ownReconcilers(page).some(({branch}) => branch === page.branch);
-}
-
-/** @param {Page} page */
-function ownAlarms(page) {
-  const own = ownReconcilers(page);
-  const foreign = status.reconcilers.filter((one) => !own.includes(one)).flatMap(stoppages);
-  return alarms().filter((alarm) => !foreign.some(({words}) => words === alarm));
+  return ownReconcilers(page.branch).length > 0;
 }
 
 /**
@@ -49,7 +33,7 @@ function ownAlarms(page) {
  * @param {Page} page
  */
 function verdict(page) {
-  const found = ownAlarms(page);
+  const found = alarms();
   const {waiting, isRead} = deadlineNews();
   if (page.isOffline || isUnknown()) return ['unsure', 'Status unknown: the server cannot be read'];
   if (found.length) return ['alarm', sentence(found.slice(0, 3).join(' · ')) + (found.length > 3 ? ' · …' : '')];
@@ -70,7 +54,7 @@ const sentence = (text) =>
 
 /** @param {Page} page */
 function applied(page) {
-  if (!ownReconcilers(page).length) return page.caller.reads_all ? 'No reconciler is known.' : nothing;
+  if (!ownReconcilers().length) return page.caller.reads_all ? 'No reconciler is known.' : nothing;
   const age = page.isOffline || isUnknown() ? ' at the last answer' : '';
   return total('targets')
     ? `${number(total('applied'))} of ${some(total('targets'), 'target')} applied${age}.`
@@ -78,7 +62,7 @@ function applied(page) {
 }
 
 /**
- * Tells why a reconciler holds changes back. The server's sentence ends with a command, for which the reconciler's view has a button.
+ * Tells why a reconciler holds changes back.
  * @param {Reconciler} reconciler
  */
 const stoppageLines = (reconciler) =>
@@ -86,8 +70,7 @@ const stoppageLines = (reconciler) =>
     ({why, isExplained}) =>
       html`<p class="stoppage">
         <a href=${places.link('/reconcilers', {name: reconciler.name})}>${reconciler.name}</a>:
-        <bdi>${withoutColours(why).replace(/; [^;]*\brevtree [^;]*|\.$/g, '')}</bdi>.
-        ${isExplained ? remediesLink(reconciler.name) : nothing}
+        <bdi>${withoutColours(why).replace(/\.$/, '')}</bdi>. ${isExplained ? remediesLink(reconciler.name) : nothing}
       </p>`,
   );
 
@@ -111,7 +94,7 @@ function headline(page) {
       >: ${applied(page)} ${page.caller.reads_all ? nothing : 'You see only your part.'}
       ${incidents.answer?.failures.length ? html`<a href="#failures" @click=${showFailures}>See the causes</a>` : nothing}
     </p>
-    ${ownReconcilers(page).map(stoppageLines)}
+    ${ownReconcilers().map(stoppageLines)}
   </div>`;
 }
 
@@ -133,12 +116,12 @@ async function updateIncidents(isFresh) {
 /** @type {ViewLoader} */
 export async function overviewView(page, url, isUpdate) {
   const [proposals] = await Promise.all([readWaiting(), poll()]);
-  const isPictured = hasTargets(page);
+  const isPictured = hasPicture(page);
   const picture = isPictured ? await fleetPicture(page, url) : nothing;
   if (!isUpdate) incidents = {};
   const read = async () => {
     await updateIncidents(false);
-    return [await readWaiting(), hasTargets(page)];
+    return [await readWaiting(), hasPicture(page)];
   };
   return {
     title: 'Overview',
@@ -158,7 +141,7 @@ export async function overviewView(page, url, isUpdate) {
           </section>
         </div>
         <div class="beside">
-          ${waitingProposals(proposals)} ${showStatus(() => openRollouts(ownReconcilers(page)))}
+          ${waitingProposals(proposals)} ${showStatus(() => openRollouts(ownReconcilers()))}
           <section>
             <h2>Unconfirmed commits and rollbacks</h2>
             ${deadlineList}

@@ -2,7 +2,7 @@
 import {pauseReason, withoutCommands} from '../data/messages.js';
 import {number, some} from '../data/texts.js';
 import {deadlineNews} from './deadlines.js';
-import {status} from './status.js';
+import {ownReconcilers, status} from './status.js';
 
 /**
  * Returns why a reconciler holds changes back, each as a few words and a sentence.
@@ -33,7 +33,9 @@ export function alarms() {
   const counted = (count, noun, state) => (count ? [`${some(count, noun)} ${state}`] : []);
   return [
     ...counted(total('failing'), 'target', 'failing'),
-    ...status.reconcilers.flatMap(stoppages).map(({words}) => words),
+    ...ownReconcilers()
+      .flatMap(stoppages)
+      .map(({words}) => words),
     ...counted(overdue, 'rollback', 'overdue'),
     ...counted(takenBack, 'commit', 'rolled back'),
     ...counted(total('drifted'), 'target', 'drifted'),

@@ -5,7 +5,7 @@ import {number, some, withoutColours} from '../data/texts.js';
 import {get, ifFound, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {exactTime} from '../widgets/values.js';
-import {follow, reconcilersOf, routeOf, showFeed, status} from './status.js';
+import {follow, hasTargets, reconcilersOf, routeOf, showFeed, status} from './status.js';
 
 /** The length from which a URL takes no further child. Proxies refuse URLs from 8 KB on. */
 const CHILDREN_LENGTH_MAX = 5000;
@@ -21,12 +21,6 @@ const CHILDREN_LENGTH_MAX = 5000;
  */
 export const mark = (state, text = state.toLowerCase(), title = undefined) =>
   html`<span class="mark ${state.toLowerCase()}" title=${title ?? nothing}>${text}</span>`;
-
-/**
- * Returns whether the user sees any target of a reconciler. Without one, “all applied” would vouch for another team's devices.
- * @param {Reconciler} reconciler
- */
-export const hasTargets = ({targets, due, drifted}) => targets + due + drifted > 0;
 
 /**
  * Shows the numbers of targets that are not applied, or that all are.

@@ -10,8 +10,8 @@ import {phoneFold} from '../widgets/phone-fold.js';
 import {sentences} from '../widgets/sentences.js';
 import {absentLines, furtherAbsent, readAbsent} from './absent.js';
 import {allowedReverts, haltsOf, isRetryAdvised, remediesLink, resumeRevert} from './halts.js';
-import {arrivalsOf, followArrivals, hasTargets, mark, ownTargets, progress, span, tally} from './marks.js';
-import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
+import {arrivalsOf, followArrivals, mark, ownTargets, progress, span, tally} from './marks.js';
+import {follow, hasTargets, ownReconcilers, poll, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
 import {rolloutsOf} from './waves.js';
 
@@ -33,7 +33,7 @@ export const reconcilersLink = (page, url) =>
       ? html`<a
           href=${places.link('/reconcilers')}
           aria-current=${places.route(url) === '/reconcilers' ? 'page' : nothing}
-          >Reconcilers ${urgent(reconcilersOf(page.branch))}</a
+          >Reconcilers ${urgent(ownReconcilers(page.branch))}</a
         >`
       : nothing,
   );
@@ -83,7 +83,7 @@ export const warnings = (page) =>
     if (status.problem) {
       return html`<p class="warning" role="status">The status of reconcilers may be out of date: ${status.problem}</p>`;
     }
-    const bars = reconcilersOf(page.branch).flatMap(barsOf);
+    const bars = ownReconcilers(page.branch).flatMap(barsOf);
     if (!bars.length) return nothing;
     const {words, isGrave} = bars.find((one) => one.isGrave) ?? bars[0];
     return phoneFold(

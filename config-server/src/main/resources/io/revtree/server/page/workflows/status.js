@@ -2,6 +2,7 @@
 // view, and any input in it, stays untouched.
 import {html, nothing, render} from '../lit/lit-html.js';
 import {asProblem, get} from '../client/api.js';
+import {maySteer} from '../client/rights.js';
 import {element, elements, refocus} from '../widgets/dom.js';
 
 /** The pause between polls: while targets are being called, at rest, and in a tree without reconcilers. */
@@ -39,6 +40,9 @@ let turn = 0;
 let reload = () => true;
 let onDraw = () => {};
 
+/** @type {Page | null} */
+let polledFor = null;
+
 /**
  * The reconcilers for which feeds were last chosen; null if no view has asked for one since they changed.
  * @type {string | null}
@@ -53,6 +57,23 @@ export const routeOf = (name) => `/v1/reconcilers/${encodeURIComponent(name)}`;
 
 /** @param {string} branch */
 export const reconcilersOf = (branch) => status.reconcilers.filter((one) => one.branch === branch);
+
+/**
+ * Returns whether the user sees any target of a reconciler. Without one, “all applied” would vouch for another team's devices.
+ * @param {Reconciler} reconciler
+ */
+export const hasTargets = ({targets, due, drifted}) => targets + due + drifted > 0;
+
+/**
+ * Returns the reconcilers that concern the user. The server also lists those of other teams, without their targets. One that cannot
+ * work may be anybody's.
+ * @param {string} [branch] by default all
+ */
+export const ownReconcilers = (branch) =>
+  (branch === undefined ? status.reconcilers : reconcilersOf(branch)).filter(
+    (one) =>
+      hasTargets(one) || one.problem || !polledFor || polledFor.caller.reads_all || maySteer(polledFor, one.name),
+  );
 
 /**
  * Data of one view that is read again with each poll.
@@ -217,12 +238,13 @@ function plan(pauseMillis) {
 
 /**
  * Begins to poll, unless that has begun.
+ * @param {Page} page
  * @param {() => boolean} changed is called when reconcilers have come or gone, so that the view needs other feeds; it is called
  *     again if it returns false
  * @param {() => void} redrawn is called whenever the status is drawn
  */
-export function startPolling(changed, redrawn) {
-  [reload, onDraw] = [changed, redrawn];
+export function startPolling(page, changed, redrawn) {
+  [polledFor, reload, onDraw] = [page, changed, redrawn];
   firstPoll ??= poll();
 }
 
