@@ -154,7 +154,7 @@ class PageFleetIT {
                 assertThat(rita.traces()).doesNotContain("bologna", "bol-");
                 rita.find(".squares a").click();
                 rita.find("main h1", "aac-");
-                assertThat(rita.driver.getTitle() + rita.find("body").getText()).doesNotContain("other");
+                assertThat(rita.run("return document.title + document.body.innerText")).doesNotContain("other");
             }
             try (Browser sam = network.logIn("sam", Role.WRITE, "/")) {
                 sam.find(".stoppage", "other");
