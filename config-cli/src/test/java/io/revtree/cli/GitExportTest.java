@@ -271,6 +271,55 @@ class GitExportTest {
     }
 
     @Test
+    void aSecretThatAMigrationHasDroppedStillCountsUntilThen() {
+        add("a");
+        run("set /devs/a pw=hunter2");
+        run("branch old");
+        mark("net.Dev.pw");
+        String dropped = SCHEMA.replace("string pw = 3;", "");
+        run("migrate --drop Dev.pw --schema " + proto(dropped));
+        run("schema --schema " + proto(dropped.replace("string note", "string pw = 9; string note")));
+        run("set /devs/a pw=vault:a");
+
+        assertThat(run("export --git --from " + offeredAfter("/devs/a pw")))
+                .contains("vault:a")
+                .doesNotContain("hunter2");
+        assertThat(offeredAfter("/devs/a pw", "--branch", "old")).contains("mark the field on this branch");
+    }
+
+    @Test
+    void aMergeNamesTheAuthorsOfTheCommitsThatItBrings() throws IOException {
+        add("a", "--author", "early");
+        run("branch side");
+        add("b", "--branch", "side", "--author", "ben");
+        add("c", "--author", "on-main");
+        run("merge main --branch side --author anna");
+        add("d", "--branch", "side", "--author", "Cleo <cleo@example.org>");
+        add("e");
+        run("merge side --author anna", "-m", "Land\n\nApproved-by: dora");
+
+        assertThat(exported().git("log", "-1", "--format=%an%n%(trailers)", "main"))
+                .containsExactly(
+                        "anna",
+                        "Approved-by: dora",
+                        "Co-authored-by: Cleo <cleo@example.org>",
+                        "Co-authored-by: ben <>",
+                        "");
+    }
+
+    @Test
+    void branchesWhoseNamesClashInGitFitIntoOneRepository() throws IOException {
+        run("branch old");
+        run("branch old/fix");
+        GitRepository git = exported("--branch", "old");
+
+        Result second = attempt("export --git --branch old/fix");
+
+        git.fastImport(second).succeeds();
+        assertThat(second.err()).contains("'old/fix' is old%2Ffix");
+    }
+
+    @Test
     void theGuideShowsTheRefusal() throws IOException {
         run("schema --schema " + proto(SCHEMA.replace("devs", "devices").replace("string pw", "string password")));
         run("add /devices id=olt-01 password=hunter2");

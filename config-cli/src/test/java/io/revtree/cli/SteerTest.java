@@ -128,7 +128,7 @@ class SteerTest {
                 .contains("1 of 1 failed", "failed: 1 hidden target", "by sam: Move the uplink", "web now PATH")
                 .doesNotContain(NORTH, "no such VLAN", "nora", "Renumber", "revert");
         assertThat(succeed("guest", "rollout web"))
-                .contains("seeing why needs the right steer")
+                .contains("seeing why needs the right to steer")
                 .doesNotContain("wave 1");
     }
 
@@ -148,7 +148,7 @@ class SteerTest {
     void steerAloneActsOnAllTargetsAndReadsNone() {
         succeed("duty", "pause web");
         assertThat(run("duty", "status").out()).contains("PAUSED by duty; go on with revtree resume web");
-        assertThat(run("guest", "status").out()).contains("PAUSED by duty; resuming needs the right steer");
+        assertThat(run("guest", "status").out()).contains("PAUSED by duty; resuming needs the right to steer");
         assertThat(succeed("duty", "rollout web next")).contains("has passed wave 1");
         succeed("duty", "rollout web stop");
         assertThat(succeed("duty", "rollout web now"))

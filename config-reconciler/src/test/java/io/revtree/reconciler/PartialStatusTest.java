@@ -134,6 +134,6 @@ class PartialStatusTest extends Campuses {
                         .status("push")
                         .rollouts())
                 .extracting("held", "halted", "open")
-                .containsExactly(1L, "a roll-out is halted; seeing why needs the right steer", List.of());
+                .containsExactly(1L, "a roll-out is halted; seeing why needs the right to steer", List.of());
     }
 }

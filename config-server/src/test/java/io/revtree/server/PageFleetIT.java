@@ -97,6 +97,7 @@ class PageFleetIT {
             assertThat(browser.all(".squares")).isEmpty();
             checkAccessibility(browser);
 
+            browser.find(".last-hour details:not([open])", "Show the edits");
             browser.find(".headline a", "See the causes").click();
             browser.find(".failure a:focus");
             browser.find(".barred a", "aachen").click();
@@ -154,7 +155,8 @@ class PageFleetIT {
                 assertThat(rita.traces()).doesNotContain("bologna", "bol-");
                 rita.find(".squares a").click();
                 rita.find("main h1", "aac-");
-                assertThat(rita.run("return document.title + document.body.innerText")).doesNotContain("other");
+                assertThat(rita.run("return document.title + document.body.innerText"))
+                        .doesNotContain("other");
             }
             try (Browser sam = network.logIn("sam", Role.WRITE, "/")) {
                 sam.find(".stoppage", "other");

@@ -430,7 +430,7 @@ class PageReconcilersIT {
                 }
             }
             try (Browser paul = guarded.logIn("paul", Role.WRITE, place)) {
-                paul.find(".reconciler .warning", "Seeing why needs the right steer.");
+                paul.find(".reconciler .warning", "Seeing why needs the right to steer.");
                 assertThat(paul.all(".halt")).isEmpty();
             }
             try (Browser anna = guarded.logIn("anna", Role.WRITE, place)) {

@@ -26,9 +26,9 @@ public final class GitExportNotes {
         if (!result.otherTags().isEmpty()) {
             notes.add("these tags are left out, since their commits are not exported: " + listed(result.otherTags()));
         }
-        if (!result.escapedTags().isEmpty()) {
-            notes.add("these tags have other names in Git: "
-                    + listed(result.escapedTags().entrySet().stream()
+        if (!result.escapedNames().isEmpty()) {
+            notes.add("these names differ in Git: "
+                    + listed(result.escapedNames().entrySet().stream()
                             .map(tag -> "'" + tag.getKey() + "' is " + tag.getValue())
                             .toList()));
         }

@@ -44,8 +44,8 @@ final class ComparedAnswers {
             Map.entry("mend the cause", "fix the cause"),
             Map.entry("work; an admin sees why", "work; an admin can see why"),
             Map.entry("out; an admin sees why", "out; an admin can see why"),
-            Map.entry("halted; an admin sees why", "halted; seeing why needs the right steer"),
-            Map.entry("an admin can resume it", "resuming needs the right steer"),
+            Map.entry("halted; an admin sees why", "halted; seeing why needs the right to steer"),
+            Map.entry("an admin can resume it", "resuming needs the right to steer"),
             Map.entry("if the name is a slip", "if the name is a mistake"));
 
     private ComparedAnswers() {}

@@ -2,12 +2,14 @@ package io.revtree.service.git;
 
 import io.revtree.Commit;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The writer of one branch in the format of {@code git fast-import}. It percent-escapes the characters that Git forbids. Not thread-safe. */
 final class FastImport {
@@ -19,6 +21,7 @@ final class FastImport {
     private static final Pattern FORBIDDEN_OR_SLASH = Pattern.compile(FORBIDDEN_IN_NAME + "|(/)");
     private static final Pattern FORBIDDEN_IN_IDENTITY = Pattern.compile("[<>\\x00-\\x1f]");
     private static final Pattern NAME_AND_ADDRESS = Pattern.compile("([^<>]*)<([^<>]+)>\\s*");
+    private static final Pattern ENDS_WITH_TRAILER = Pattern.compile("\\n[\\w-]++: .*+\\z");
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>@]+@[^\\s<>@]+");
 
     /** Git keeps a ref in a file, whose name has at most 255 bytes with the ending of its lock. */
@@ -29,16 +32,25 @@ final class FastImport {
     private final Consumer<String> out;
     private final String branch;
 
+    /** Creates the writer for a branch, whose name comes from {@link #refName}. */
     FastImport(Consumer<String> out, String branch) {
         this.out = out;
-        this.branch = "refs/heads/" + refName(branch, Set.of());
+        this.branch = "refs/heads/" + branch;
     }
 
     /** Begins a commit with the files of the previous one. */
-    void commit(Commit commit) {
+    void commit(Commit commit, List<String> coAuthors) {
         String stamp =
                 identity(commit.author()) + " " + Math.max(0, commit.time().getEpochSecond()) + " +0000\n";
         String message = commit.message().replace("\0", "%00");
+        if (!coAuthors.isEmpty()) {
+            // Git reads trailers only in the last paragraph, which may have the approvers.
+            message = message.stripTrailing();
+            message += (ENDS_WITH_TRAILER.matcher(message).find() ? "\n" : "\n\n")
+                    + coAuthors.stream()
+                            .map(author -> "Co-authored-by: " + identity(author))
+                            .collect(Collectors.joining("\n"));
+        }
         out.accept("commit " + branch + "\nauthor " + stamp + "committer " + stamp);
         data(message.isEmpty() || message.endsWith("\n") ? message : message + "\n");
     }

@@ -3,13 +3,12 @@ package io.revtree.service.git;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.LogQuery;
+import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
 import io.revtree.folder.Folder;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.FolderHistory;
-import io.revtree.service.folder.FolderHistory.File;
 import io.revtree.service.folder.FolderHistory.Step;
 import io.revtree.service.folder.Manifest;
 import io.revtree.service.request.RefKind;
@@ -21,9 +20,7 @@ import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,9 +41,11 @@ public final class GitExport {
     /** The first line of a stream. After it, Git fails and changes no ref unless the stream is complete; an empty stream would succeed. */
     public static final String BEGINNING = "feature done\n";
 
-    private static final String MAIN = "main";
     private static final String FOLDER = "config";
     private static final String SCHEMA = "schema";
+
+    /** The authors of a merged branch are taken from this many of its last commits. */
+    private static final int MERGED_COMMITS_MAX = 100;
 
     /**
      * The choices of the user.
@@ -63,9 +62,9 @@ public final class GitExport {
      *
      * @param pruned the number of commits that a prune has dropped, before and between the exported ones
      * @param otherTags the tags of commits that were not exported
-     * @param escapedTags the names in Git by the names that Git forbids
+     * @param escapedNames the names in Git of the branch and the tags whose names Git forbids
      */
-    public record Result(long pruned, List<String> otherTags, SortedMap<String, String> escapedTags) {}
+    public record Result(long pruned, List<String> otherTags, SortedMap<String, String> escapedNames) {}
 
     private final TreeService service;
     private final Options options;
@@ -103,7 +102,7 @@ public final class GitExport {
         GitExport export = new GitExport(service, options, listener);
         List<CommitId> commits = export.commits();
         export.refusePlainSecrets(commits);
-        return export.write(commits, protoTexts, new FastImport(out, options.branch));
+        return export.write(commits, protoTexts, out);
     }
 
     /** Returns the commits to export, the oldest first. */
@@ -130,61 +129,49 @@ public final class GitExport {
 
     /** Reads the whole history before any of it is written, since Git keeps the objects even of a failed import. */
     private void refusePlainSecrets(List<CommitId> commits) {
-        Set<String> secretFields = new HashSet<>(head.schema().secretFields());
-        if (service.ref(RefKind.BRANCH, MAIN) != null) { // the exported branch may still lack its marks
-            secretFields.addAll(service.head(MAIN).schema().secretFields());
+        new PlainHistory(service, options.branch, head)
+                .refuse(commits, history(), listener.counter("searched for plain secrets"));
+    }
+
+    private FolderHistory history() {
+        return new FolderHistory(service, patterns::of, options.format);
+    }
+
+    /** Returns the other authors of the commits that a merge has brought, which Git does not get. */
+    private List<String> coAuthors(Commit merge) {
+        if (merge.parents().size() < 2) {
+            return List.of();
         }
-        if (secretFields.isEmpty()) {
-            return;
-        }
-        FolderHistory history = new FolderHistory(service, patterns::of, options.format);
-        Runnable counter = listener.counter("searched for plain secrets");
-        Map<String, String> plainByFile = new LinkedHashMap<>();
-        int lastPlain = -1;
-        String example = "";
-        PlainSecretSearch search = null;
-        for (int i = 0; i < commits.size(); i++) {
-            TreeState state = service.at(commits.get(i).toString());
-            Step step = history.advance(state);
-            if (search == null || step.isWhole()) {
-                search = new PlainSecretSearch(state.schema(), head.schema(), secretFields);
-                plainByFile.clear();
-            }
-            step.removed().forEach(plainByFile::remove);
-            for (File file : step.written()) {
-                String field = search.find(file);
-                plainByFile.compute(file.name(), (name, old) -> field == null ? null : file.path() + " " + field);
-            }
-            if (!plainByFile.isEmpty()) {
-                lastPlain = i;
-                example = plainByFile.values().iterator().next();
-            }
-            counter.run();
-        }
-        if (lastPlain >= 0) {
-            throw new InputException(
-                    "the history has secrets in plain text, such as " + Text.plain(example) + " in commit "
-                            + Bridge.shortId(commits.get(lastPlain)) + "; nothing was exported. "
-                            + (lastPlain + 1 < commits.size()
-                                    ? "To begin with the first commit after them, add --from "
-                                            + Bridge.shortId(commits.get(lastPlain + 1))
-                                    : "That is the newest commit: mark the field on this branch, or set the value again so that it is sealed"));
+        String target = merge.parents().get(0).toString();
+        try (Stream<Commit> log = service.at(merge.parents().get(1).toString()).log(LogQuery.ALL)) {
+            return log.limit(MERGED_COMMITS_MAX)
+                    .takeWhile(commit ->
+                            service.divergence(commit.id().toString(), target).ahead() > 0)
+                    .map(Commit::author)
+                    .filter(author -> !author.equals(merge.author()))
+                    .distinct()
+                    .toList();
+        } catch (PrunedRevisionException e) {
+            return List.of();
         }
     }
 
-    private Result write(List<CommitId> commits, Function<Schema, Map<String, String>> protoTexts, FastImport git) {
+    private Result write(
+            List<CommitId> commits, Function<Schema, Map<String, String>> protoTexts, Consumer<String> out) {
         SortedMap<String, Commit> tags = service.refs(RefKind.TAG);
         Map<CommitId, List<String>> tagsByCommit = new HashMap<>();
         tags.forEach((name, commit) -> tagsByCommit
                 .computeIfAbsent(commit.id(), id -> new ArrayList<>())
                 .add(name));
         SortedMap<String, String> escaped = new TreeMap<>();
-        FolderHistory history = new FolderHistory(service, patterns::of, options.format);
+        FastImport git = new FastImport(
+                out, gitName(options.branch, service.refs(RefKind.BRANCH).keySet(), escaped));
+        FolderHistory history = history();
         Runnable counter = listener.counter("of " + commits.size() + " exported");
         for (CommitId id : commits) {
             TreeState state = service.at(id.toString());
             Step step = history.advance(state);
-            git.commit(state.commit());
+            git.commit(state.commit(), coAuthors(state.commit()));
             if (step.isWhole()) {
                 git.removeAll();
                 protoTexts
@@ -198,11 +185,7 @@ public final class GitExport {
                 git.write(FOLDER + "/" + Manifest.FILE, manifest);
             }
             for (String tag : Objects.requireNonNullElse(tagsByCommit.remove(id), List.<String>of())) {
-                String name = FastImport.refName(tag, tags.keySet());
-                git.tag(name);
-                if (!name.equals(tag)) {
-                    escaped.put(tag, name);
-                }
+                git.tag(gitName(tag, tags.keySet(), escaped));
             }
             counter.run();
         }
@@ -214,5 +197,14 @@ public final class GitExport {
                 head.commit().sequence() - first + 1 - commits.size(),
                 tagsByCommit.values().stream().flatMap(List::stream).sorted().toList(),
                 escaped);
+    }
+
+    /** Returns the name of a branch or a tag in Git, and adds it to the escaped ones if it differs. */
+    private static String gitName(String name, Set<String> others, Map<String, String> escaped) {
+        String inGit = FastImport.refName(name, others);
+        if (!inGit.equals(name)) {
+            escaped.put(name, inGit);
+        }
+        return inGit;
     }
 }

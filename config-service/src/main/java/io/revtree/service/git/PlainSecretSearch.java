@@ -18,39 +18,38 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The search in the files of one schema for plain values of fields that are secrets today. Not thread-safe. */
+/** The search in the files of one schema for plain values of the fields that another schema marks as secret. Not thread-safe. */
 final class PlainSecretSearch {
 
     private final Schema schema;
-    private final Schema newest;
+    private final Schema marking;
     private final Set<String> secretFields;
     private final @Nullable OlderMessages migration;
 
-    /** @param secretFields the full names of today's secret fields */
-    PlainSecretSearch(Schema schema, Schema newest, Set<String> secretFields) {
+    PlainSecretSearch(Schema schema, Schema marking) {
         this.schema = schema;
-        this.newest = newest;
-        this.secretFields = secretFields;
-        this.migration = OlderMessages.between(schema, newest);
+        this.marking = marking;
+        this.secretFields = marking.secretFields();
+        this.migration = OlderMessages.between(schema, marking);
     }
 
     /**
      * Returns the field path of a plain secret in a file; null if it has none. The old names find it in places that are gone, and the
-     * conversion to the newest schema finds it in fields that were renamed or moved.
+     * conversion to the marking schema finds it in fields that were renamed or moved.
      */
     @Nullable
     String find(File file) {
         String found = find(schema, file.content());
-        Message converted = found != null || Bridge.isSame(schema, newest) ? null : converted(file);
-        return converted == null ? found : find(newest, converted);
+        Message converted = found != null || Bridge.isSame(schema, marking) ? null : converted(file);
+        return converted == null ? found : find(marking, converted);
     }
 
     private @Nullable Message converted(File file) {
-        ConfigPath place = SplitPatterns.samePlace(schema, file.path(), newest);
+        ConfigPath place = SplitPatterns.samePlace(schema, file.path(), marking);
         if (place == null) {
             return null;
         }
-        Descriptor type = PathDeclaration.of(newest, place).type();
+        Descriptor type = PathDeclaration.of(marking, place).type();
         if (migration != null) {
             return migration.converted(file.path(), file.content(), type);
         }
@@ -59,7 +58,7 @@ final class PlainSecretSearch {
                     .mergeFrom(file.content().toByteString())
                     .buildPartial();
         } catch (InvalidProtocolBufferException e) {
-            return null; // the newest schema has no field for this value
+            return null; // the marking schema has no field for this value
         }
     }
 

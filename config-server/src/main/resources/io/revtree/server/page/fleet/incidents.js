@@ -13,6 +13,8 @@ import {status} from '../workflows/status.js';
 /** The time after which the answer is read again although nothing seems to have changed. An error's text can, and the hour moves on. */
 const STALE_MILLIS = 60_000;
 
+const UNFOLDED_MAX = 5;
+
 /** @type {{stamp: string, readAt: number, answer: Promise<Overview>} | null} */
 let known = null;
 
@@ -65,7 +67,6 @@ function unlisted(groups) {
  * @param {Overview['last_hour']} change
  */
 export function lastHour(page, {from, to, pruned, change_count, truncated, schema_changes, summary}) {
-  const more = summary ? summary.group_count - summary.groups.length : 0;
   return html`<h2>Net change of the last hour on <bdi>${page.branch}</bdi></h2>
     <p class="summary">
       <span
@@ -77,6 +78,20 @@ export function lastHour(page, {from, to, pruned, change_count, truncated, schem
     </p>
     ${pruned ? html`<p class="note">The state of an hour ago was pruned, so the comparison starts at <a href=${places.link(`/commit/${from.id}`)}>a remaining commit</a>.</p>` : nothing}
     ${schemaChanges(schema_changes)}
-    ${summary?.group_count ? html`${summary.updated < change_count ? counts(summary) : nothing}${groupCards(summary.groups)}` : nothing}
-    ${more ? html`<p class="note">… and ${some(more, 'further edit')}.</p>` : nothing}`;
+    ${summary?.group_count ? html`${summary.updated < change_count ? counts(summary) : nothing}${edits(summary)}` : nothing}`;
+}
+
+/**
+ * Shows the groups of a change. Many are folded, since an import would fill the page with whole nodes.
+ * @param {ChangeSummary} summary
+ */
+function edits({groups, group_count}) {
+  const more = group_count - groups.length;
+  const cards = html`${groupCards(groups)}${more ? html`<p class="note">… and ${some(more, 'further edit')}.</p>` : nothing}`;
+  return groups.length > UNFOLDED_MAX
+    ? html`<details>
+        <summary>Show the edits</summary>
+        ${cards}
+      </details>`
+    : cards;
 }

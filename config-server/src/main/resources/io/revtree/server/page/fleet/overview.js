@@ -56,8 +56,10 @@ const sentence = (text) =>
 function applied(page) {
   if (!ownReconcilers().length) return page.caller.reads_all ? 'No reconciler is known.' : nothing;
   const age = page.isOffline || isUnknown() ? ' at the last answer' : '';
+  // A device counts once for each of its reconcilers here, and once in the picture.
+  const {length} = status.reconcilers.filter(hasTargets);
   return total('targets')
-    ? `${number(total('applied'))} of ${some(total('targets'), 'target')} applied${age}.`
+    ? `${number(total('applied'))} of ${some(total('targets'), 'target')} applied${age}${length > 1 ? `, summed over ${length} reconcilers` : ''}.`
     : nothing;
 }
 
@@ -141,7 +143,7 @@ export async function overviewView(page, url, isUpdate) {
           </section>
         </div>
         <div class="beside">
-          ${waitingProposals(proposals)} ${showStatus(() => openRollouts(ownReconcilers()))}
+          ${waitingProposals(proposals)} ${showStatus(() => openRollouts(page))}
           <section>
             <h2>Unconfirmed commits and rollbacks</h2>
             ${deadlineList}

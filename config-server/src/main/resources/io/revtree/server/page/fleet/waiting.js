@@ -3,8 +3,10 @@ import {html, nothing} from '../lit/lit-html.js';
 import {number} from '../data/texts.js';
 import {get, ifFound} from '../client/api.js';
 import * as places from '../client/places.js';
+import {maySteer} from '../client/rights.js';
 import {mark, span} from '../workflows/marks.js';
 import {proposalRow} from '../workflows/proposals.js';
+import {ownReconcilers} from '../workflows/status.js';
 import {bar} from './states.js';
 
 const PROPOSALS_MAX = 5;
@@ -62,12 +64,14 @@ function rolloutRow({name, instance, paused}, {number: count, steps, phase, bega
 }
 
 /**
- * Shows the open roll-outs of some reconcilers; nothing if none of these has waves.
- * @param {Reconciler[]} reconcilers
+ * Shows the open roll-outs of the user's reconcilers; nothing if none of these has waves.
+ * @param {Page} page
  */
-export function openRollouts(reconcilers) {
-  if (!reconcilers.some(({rollouts}) => rollouts)) return nothing;
+export function openRollouts(page) {
+  const reconcilers = ownReconcilers().filter(({rollouts}) => rollouts);
+  if (!reconcilers.length) return nothing;
   const rows = reconcilers.flatMap((one) => one.rollouts?.open.map((rollout) => rolloutRow(one, rollout)) ?? []);
+  const hidden = reconcilers.map(({name}) => name).filter((name) => !page.caller.reads_all && !maySteer(page, name));
   return html`<section class="open-rollouts">
     <h2>Open roll-outs</h2>
     ${
@@ -75,7 +79,10 @@ export function openRollouts(reconcilers) {
         ? html`<ol class="panel bare">
             ${rows}
           </ol>`
-        : html`<p class="note">None.</p>`
+        : hidden.length
+          ? nothing
+          : html`<p class="note">None.</p>`
     }
+    ${hidden.length ? html`<p class="note">Seeing those of ${hidden.join(', ')} needs the right to steer.</p>` : nothing}
   </section>`;
 }

@@ -19,7 +19,8 @@ function verdict({kind, targets, examined, suspects, truncated, unchanged, unkno
   const lost = 'is pruned, hidden from you, or older than the reconciler’s records';
   if (kind === 'DRIFT') return ['Not caused by a commit', 'The change was made outside of the tree.'];
   if (unchanged === examined) return ['No commit found', `No commit has affected ${them} ${since}.`];
-  if (unknown === examined) return ['Cause unknown', `The history ${lost}.`];
+  if (unknown === examined)
+    return ['Cause unknown', `${targets === 1 ? 'It' : 'They'} may never have worked, or the history ${lost}.`];
   const rest =
     (unchanged ? ` No commit has affected ${number(unchanged)} of them.` : '') +
     (unknown ? ` The history of ${number(unknown)} ${lost}.` : '');

@@ -37,8 +37,8 @@ public final class PauseText {
     static @Nullable String withoutCounts(PauseState pause) {
         return switch (pause.reason()) {
             case NONE -> null;
-            case OPERATOR -> "paused by " + pause.operator() + "; resuming needs the right steer";
-            default -> "paused by a brake; resuming needs the right steer";
+            case OPERATOR -> "paused by " + pause.operator() + "; resuming needs the right to steer";
+            default -> "paused by a brake; resuming needs the right to steer";
         };
     }
 }

@@ -95,7 +95,9 @@ public final class RolloutReport {
                         .min(Long::compare)
                         .map(CommitObject::instant)
                         .orElse(null),
-                halted == null || visible.isAll() ? halted : "a roll-out is halted; seeing why needs the right steer",
+                halted == null || visible.isAll()
+                        ? halted
+                        : "a roll-out is halted; seeing why needs the right to steer",
                 clock.windowOpens(),
                 visible.isAll() ? open() : List.of(),
                 unpassed()
