@@ -91,6 +91,9 @@ class PageFleetIT {
         try (ServedNetwork network = serve(Fleet.LISTED_MAX, 1);
                 Browser browser = Browser.open(network.server);
                 Reconciler push = SiteFleet.start(network.root)) {
+            for (int host = 1; host <= 5; host++) {
+                network.root.setField(path(0, host), "vlan", host);
+            }
             SiteFleet.fail(network.root, path(0, 2_000));
             browser.go("/");
             browser.find(".legend", "3,000 applied");

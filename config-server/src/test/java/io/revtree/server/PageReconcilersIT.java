@@ -654,6 +654,10 @@ class PageReconcilersIT {
                     .contains("applied", "absent")
                     .doesNotContain(FIRST);
             assertThat(browser.violations()).isEmpty();
+
+            browser.find(".top nav a", "Overview").click();
+            browser.find(".headline.unsure h1", "1 target absent");
+            browser.find(".absence", "1 target cannot be reached");
         }
     }
 }

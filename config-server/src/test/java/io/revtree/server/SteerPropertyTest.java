@@ -97,10 +97,11 @@ class SteerPropertyTest {
                 halt(served.root);
 
                 assertThat(send(served, "GET", PUSH).body()).contains("\"HALTED\"", "\"title\":\"roll-out");
-                for (String route : List.of("/v1/reconcilers", PUSH + "/targets")) {
+                for (String route : List.of(
+                        "/v1/reconcilers", PUSH + "/targets", "/v1/overview", "/v1/fleet", "/v1/fleet?by=model")) {
                     assertThat(send(served, "GET", route).statusCode()).isEqualTo(200);
                 }
-                assertThat(send(served, "GET", "/v1/overview").statusCode()).isEqualTo(read.isEmpty() ? 403 : 200);
+
                 for (String node :
                         nodes.stream().filter(each -> each.contains(MARKER)).toList()) {
                     for (String route : List.of("/rollout/now?path=", "/retry?give_up=true&path=")) {

@@ -293,7 +293,8 @@ function frame(url, content) {
   /** @type {(route: string, text: string) => unknown} */
   const link = (route, text) =>
     html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
-  const isInTree = ['', 'tree'].includes(places.route(url).split('/')[1]);
+  const [, place] = places.route(url).split('/');
+  const isInTree = place === 'tree' || (!place && !!shown?.view); // the start address may still lead to the overview
   return html`<header class="top ${isMenuOpen ? '' : 'folded'}">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
       <a class="brand" href=${places.link('/')}

@@ -167,7 +167,7 @@ public final class GitExport {
         FastImport git = new FastImport(
                 out, gitName(options.branch, service.refs(RefKind.BRANCH).keySet(), escaped));
         FolderHistory history = history();
-        Runnable counter = listener.counter("of " + commits.size() + " exported");
+        Runnable counter = listener.counter("of " + commits.size() + " exported so far");
         for (CommitId id : commits) {
             TreeState state = service.at(id.toString());
             Step step = history.advance(state);

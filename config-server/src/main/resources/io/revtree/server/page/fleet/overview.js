@@ -39,6 +39,7 @@ function verdict(page) {
   if (found.length) return ['alarm', sentence(found.slice(0, 3).join(' · ')) + (found.length > 3 ? ' · …' : '')];
   if (!isRead || !status.isRead) return ['', 'Reading the status …'];
   if (waiting) return ['unsure', `${some(waiting, 'commit')} will be rolled back unless confirmed`];
+  if (total('absent')) return ['unsure', `${some(total('absent'), 'target')} absent`];
   if (!page.caller.reads_all) return ['', 'No alarm in your part'];
   return total('due') ? ['', `No alarm; ${some(total('due'), 'target')} still to be applied`] : ['calm', 'No alarm'];
 }
@@ -77,6 +78,17 @@ const stoppageLines = (reconciler) =>
   );
 
 /**
+ * Tells of the devices that cannot be reached. The square of one that has had its last change is green all the same.
+ * @param {Reconciler} reconciler
+ */
+const absenceLine = ({name, absent}) =>
+  absent
+    ? html`<p class="absence">
+        <a href=${places.link('/reconcilers', {name})}>${name}</a>: ${some(absent, 'target')} cannot be reached.
+      </p>`
+    : nothing;
+
+/**
  * Goes to the failures, which a large fleet pushes out of view.
  * @param {Event} event
  */
@@ -96,7 +108,7 @@ function headline(page) {
       >: ${applied(page)} ${page.caller.reads_all ? nothing : 'You see only your part.'}
       ${incidents.answer?.failures.length ? html`<a href="#failures" @click=${showFailures}>See the causes</a>` : nothing}
     </p>
-    ${ownReconcilers().map(stoppageLines)}
+    ${ownReconcilers().map((one) => [stoppageLines(one), absenceLine(one)])}
   </div>`;
 }
 

@@ -6,7 +6,7 @@ import * as places from '../client/places.js';
 import {maySteer} from '../client/rights.js';
 import {mark, span} from '../workflows/marks.js';
 import {proposalRow} from '../workflows/proposals.js';
-import {ownReconcilers} from '../workflows/status.js';
+import {ownReconcilers, status} from '../workflows/status.js';
 import {bar} from './states.js';
 
 const PROPOSALS_MAX = 5;
@@ -81,7 +81,7 @@ export function openRollouts(page) {
           </ol>`
         : hidden.length
           ? nothing
-          : html`<p class="note">None.</p>`
+          : html`<p class="note">${status.problem ? 'Unknown.' : 'None.'}</p>`
     }
     ${hidden.length ? html`<p class="note">Seeing those of ${hidden.join(', ')} needs the right to steer.</p>` : nothing}
   </section>`;

@@ -23,7 +23,7 @@ export const stoppages = ({name, instance, problem, paused, rollouts}) =>
     },
   ].filter(({why}) => why);
 
-/** @param {'failing' | 'drifted' | 'due' | 'applied' | 'targets'} kind */
+/** @param {'failing' | 'drifted' | 'due' | 'applied' | 'targets' | 'absent'} kind */
 export const total = (kind) => status.reconcilers.reduce((sum, one) => sum + one[kind], 0);
 
 /** Returns the alarms in a few words each, the most urgent first. */
