@@ -98,7 +98,6 @@ public final class GitExport {
             Function<Schema, Map<String, String>> protoTexts,
             InputListener listener,
             Consumer<String> out) {
-
         GitExport export = new GitExport(service, options, listener);
         List<CommitId> commits = export.commits();
         export.refusePlainSecrets(commits);
