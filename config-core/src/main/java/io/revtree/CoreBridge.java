@@ -269,6 +269,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public boolean hasSharedStore(ConfigRoot root) {
+        return root.parts().repository().store().isShared();
+    }
+
+    @Override
     public boolean isPrunedSince(ConfigSnapshot state, Commit earlier) {
         return state.isPrunedSince(earlier);
     }

@@ -20,11 +20,12 @@ final class RequestLog extends Handler.Wrapper {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.requests");
 
-    private static final String LINE = "{} {} {} {} {} ms";
+    
 
     /** The reads of refs, which an idle client of the store repeats so often that they would hide all other requests. */
     private static final Set<String> POLLS = Set.of(StoreResource.PREFIX + "/ref", StoreResource.PREFIX + "/refs");
 
+    private final LogQueue lines = new LogQueue(LOG);
     private final UnaryOperator<String> routes;
     private final @Nullable ServerMetrics metrics;
 
@@ -33,6 +34,7 @@ final class RequestLog extends Handler.Wrapper {
         super(next);
         this.routes = routes;
         this.metrics = metrics;
+        addBean(lines);
     }
 
     @Override
@@ -46,12 +48,12 @@ final class RequestLog extends Handler.Wrapper {
         String path = String.valueOf(request.getHttpURI().getPath());
         GrpcOutcome grpc = GrpcHandler.isGrpc(request) ? GrpcOutcome.of(request) : null;
         Object status = grpc == null || grpc.isOk() ? response.getStatus() : grpc.status();
-        Object[] parts = {request.getMethod(), path, status, Logins.name(request), nanos / 1_000_000};
+        String line = request.getMethod() + " " + path + " " + status + " " + Logins.name(request) + " " + nanos / 1_000_000 + " ms";
         boolean isIdleAgent = response.getStatus() == 204 && routes.apply(path).equals(AgentResource.CALL);
         if (isIdleAgent || (response.getStatus() == 200 && POLLS.contains(path))) {
-            LOG.debug(LINE, parts);
-        } else {
-            LOG.info(LINE, parts);
+            LOG.debug(line);
+        } else if (LOG.isInfoEnabled()) {
+            lines.add(line);
         }
         if (metrics == null) {
             return;

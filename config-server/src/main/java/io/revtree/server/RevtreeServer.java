@@ -588,7 +588,10 @@ public final class RevtreeServer implements AutoCloseable {
             Server jetty = new DrainingServer(threads, stopMillis);
 
             ServerPort listening = new ServerPort(address, port, tls, isBehindProxy);
-            ServerConnector connector = listening.addTo(jetty, firstRequestMillis, stopIdleMillis);
+            // A read of a shared store always waits for the network, since it asks for the head.
+            InlineReads inline = Bridge.CORE.hasSharedStore(root) ? null : new InlineReads(threads);
+            ServerConnector connector = inline == null ? new ServerConnector(jetty) : inline.newConnector(jetty);
+            listening.add(connector, firstRequestMillis, stopIdleMillis);
 
             Sessions sessions = new Sessions(
                     new SessionStore(Bridge.CORE.sessions(root), issuerTime),
@@ -631,6 +634,9 @@ public final class RevtreeServer implements AutoCloseable {
             Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
             jetty.setHandler(
                     new LastWrite(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols))));
+            if (inline != null) {
+                jetty.insertHandler(inline);
+            }
             jetty.setErrorHandler(responses::sendError);
             listening.start(jetty);
             watches.start(connector.getScheduler(), beatMillis);

@@ -46,7 +46,8 @@ record ServerPort(String address, int port, @Nullable PortTls tls, boolean isBeh
         }
     }
 
-    ServerConnector addTo(Server jetty, long firstRequestMillis, long stopIdleMillis) throws IOException {
+    /** Configures a new connector, and adds it to its server. */
+    void add(ServerConnector connector, long firstRequestMillis, long stopIdleMillis) throws IOException {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         // Paths are taken as they were sent, and Revtree's own rules decide what is valid.
@@ -57,7 +58,6 @@ record ServerPort(String address, int port, @Nullable PortTls tls, boolean isBeh
         if (isBehindProxy) {
             http.addCustomizer((request, headers) -> new RequestOverTls(request));
         }
-        ServerConnector connector = new ServerConnector(jetty);
         connector.setConnectionFactories(protocols(http));
         connector.setHost(address);
         connector.setPort(port);
@@ -65,8 +65,7 @@ record ServerPort(String address, int port, @Nullable PortTls tls, boolean isBeh
         connector.setIdleTimeout(IDLE_MILLIS);
         connector.setShutdownIdleTimeout(stopIdleMillis);
         connector.addEventListener(new FirstRequestTimeout(connector.getScheduler(), firstRequestMillis));
-        jetty.addConnector(connector);
-        return connector;
+        connector.getServer().addConnector(connector);
     }
 
     private List<ConnectionFactory> protocols(HttpConfiguration http) throws IOException {

@@ -363,6 +363,9 @@ public interface Bridge {
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);
 
+    /** Returns whether other processes can write the store of a root. */
+    boolean hasSharedStore(ConfigRoot root);
+
     /** Returns the records for notifications. */
     EventRecords events(ConfigRoot root);
 
