@@ -82,7 +82,7 @@ class ConversionsTest {
     /** The second command of the recipe, with the expression that the manual gives to sed. */
     private void copy(String from, String to) throws IOException {
         String expression = "^( *(- )?)devices:";
-        assertThat(Files.readString(Path.of("../docs/guides/migrations.md")))
+        assertThat(Files.readString(Path.of("../docs/reference/migrations.md")))
                 .contains("revtree export --reveal --format yaml | sed -E 's/" + expression
                         + "/\\1by_serial:/' | revtree import -");
         String renamed = done("export", "--reveal", "--format", "yaml", "--key-file", key)

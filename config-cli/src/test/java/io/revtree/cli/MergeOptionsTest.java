@@ -68,7 +68,7 @@ class MergeOptionsTest {
                 .contains("no effect while deep merges are off");
         assertThat(revtree.run("schema", "--deep-merge").err()).contains("run revtree upgrade");
         assertThat(revtree.run("upgrade").code()).isZero();
-        List<String> example = Files.readAllLines(Path.of("../docs/reference/tree.md")).stream()
+        List<String> example = Files.readAllLines(Path.of("../docs/reference/nested.md")).stream()
                 .dropWhile(line -> !line.startsWith("revtree schema --deep-merge"))
                 .takeWhile(line -> !line.equals("```"))
                 .toList();

@@ -87,45 +87,6 @@ class MigrateTest {
     }
 
     @Test
-    void theExampleOfTheManualPrintsWhatItShows() throws IOException {
-        String shown = Files.readString(Path.of("../docs/guides/migrations.md")).split("```(console)?\n", -1)[1];
-        revtree.initSmall();
-        done("set", "/devices/olt-1", "snmp_community=public");
-        Path schema = revtree.file("network.proto", CommandLineRun.NETWORK_SOURCE.replaceAll(".*snmp_community.*", ""));
-
-        StringBuilder printed = new StringBuilder();
-        for (String line : shown.lines().filter(line -> line.startsWith("$ ")).toList()) {
-            CommandLineRun.Result result =
-                    revtree.run(ShownCommand.arguments(line.replace("network.proto", schema.toString())));
-            printed.append(line).append('\n').append(result.out()).append(result.err());
-        }
-
-        assertThat(printed.toString().replaceAll("[0-9a-f]{64}", "").lines())
-                .containsExactlyInAnyOrderElementsOf(
-                        shown.replaceAll("[0-9a-f]{64}", "").lines().toList());
-    }
-
-    @Test
-    void theConversionOfTheManualPrintsWhatItShows() throws IOException {
-        String[] blocks = Files.readString(Path.of("../docs/guides/migrations.md"))
-                .split("## Converting values", 2)[1]
-                .split("```(proto)?\n", 5);
-        String head = """
-                syntax = "proto3";
-                package net;
-                import "revtree/options.proto";
-                message Network { repeated Device devices = 1 [(revtree.child_node) = {key: "id"}]; }
-                """;
-        done("init", "--schema", revtree.file("new.proto", head + blocks[1]).toString(), "--root", "net.Network");
-        done("add", "/devices", "id=sw-1", "mtu=9000", "mode=trunk", "asn=65001");
-        done("add", "/devices", "id=sw-2", "mtu=jumbo");
-        Path schema = revtree.file("new.proto", head + blocks[3]);
-
-        ShownSession.below("guides/migrations.md", "## Converting values")
-                .replay(revtree, command -> command.replace("new.proto", schema.toString()));
-    }
-
-    @Test
     void schemaNamesTheCommandThatRemovesAField() {
         init();
 

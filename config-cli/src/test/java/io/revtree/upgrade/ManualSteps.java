@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /** The numbered steps of "Upgrading without downtime". A test quotes each in turn, so that the list cannot change without the test. */
 final class ManualSteps {
 
-    final String page = Files.readString(Path.of("../docs/operations/upgrading.md"));
+    private final String page = Files.readString(Path.of("../docs/operations/upgrading.md"));
+    final String releases = Files.readString(Path.of("../docs/reference/releases.md"));
     private final Deque<String> left = new ArrayDeque<>();
 
     ManualSteps() throws IOException {

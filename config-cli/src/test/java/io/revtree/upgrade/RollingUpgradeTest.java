@@ -100,7 +100,7 @@ class RollingUpgradeTest {
         manual.step("""
                 1. Read Mixing releases for the release that you run. From 0.4 with waves, follow its order in steps 3 and 4.
                 """);
-        assertThat(manual.page).contains("### Programs and servers of " + PREVIOUS);
+        assertThat(manual.releases).contains("### Programs and servers of " + PREVIOUS);
 
         manual.step("2. Make a backup.");
         processes.run("backup", previous.commandLine("backup", "--store=" + deployment.store, "backup"));

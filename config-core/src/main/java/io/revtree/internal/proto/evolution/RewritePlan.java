@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RewritePlan {
 
-    static final String RECIPES = " See \"Another key or container\" in docs/guides/migrations.md";
+    static final String RECIPES = " See \"Another key or container\" in docs/reference/migrations.md";
 
     private final TreeSchema older;
     private final TreeSchema newer;
