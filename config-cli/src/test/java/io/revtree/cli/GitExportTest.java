@@ -220,11 +220,10 @@ class GitExportTest {
                 """);
 
         try (ServedStore served = new ServedStore(shell, access)) {
-            assertThat(served.shell("rita", Role.READ)
-                            .run("export", "--git")
-                            .succeeds()
-                            .out())
-                    .isEqualTo(direct.out());
+            Result ofReader = served.shell("rita", Role.READ).run("export", "--git");
+            assertThat(ofReader.code()).as(ofReader.err()).isZero();
+            assertThat(ofReader.out()).isEqualTo(direct.out());
+            assertThat(ofReader.err()).isEqualTo(direct.err());
             Result partial = served.shell("tom", Role.READ).run("export", "--git", "--split", "/devs/*");
             assertThat(partial.err()).contains("needs the right to read /**");
             assertThat(new GitRepository(folder).fastImport(partial).code()).isNotZero();
@@ -263,7 +262,7 @@ class GitExportTest {
 
         Result export = attempt("export --git --from", first);
         assertThat(export.out()).doesNotContain("hunter2");
-        assertThat(export.err()).isEmpty();
+        assertThat(export.err().lines()).singleElement().asString().contains("1 sealed secret");
         GitRepository.of(folder, export)
                 .assertHasFilesOf(shell, GitRepository.commitsOf(shell).subList(4, 6), SPLIT);
         assertThat(offeredAfter("/devs/a pw", "--from", first + "~1")).isEqualTo(first);
@@ -317,6 +316,21 @@ class GitExportTest {
 
         git.fastImport(second).succeeds();
         assertThat(second.err()).contains("'old/fix' is old%2Ffix");
+    }
+
+    @Test
+    void theExportCountsTheSealedSecretsOfItsNewestCommit() {
+        mark("net.Dev.pw");
+        add("a");
+        assertThat(attempt("export --git").err()).isEmpty();
+
+        Stream.of("b", "c", "d", "e").forEach(key -> add(key, "pw=hunter2"));
+        run("set /devs/b pw=hunter3");
+        run("set /devs/c pw=");
+        run("rm /devs/d");
+
+        assertThat(attempt("export --git").err()).contains("has 2 sealed secrets", "--reveal");
+        assertThat(attempt("export --git --split /").err()).contains("has 2 sealed secrets");
     }
 
     @Test

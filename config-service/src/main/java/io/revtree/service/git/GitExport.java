@@ -5,6 +5,7 @@ import io.revtree.CommitId;
 import io.revtree.LogQuery;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Schema;
+import io.revtree.SealedText;
 import io.revtree.folder.Folder;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
@@ -29,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,9 @@ public final class GitExport {
 
     private static final String FOLDER = "config";
     private static final String SCHEMA = "schema";
+
+    private static final Pattern SEALED =
+            Pattern.compile(Pattern.quote(SealedText.PREFIX) + "|" + Pattern.quote(SealedText.PREFIX_BASE64));
 
     /** The authors of a merged branch are taken from this many of its last commits. */
     private static final int MERGED_COMMITS_MAX = 100;
@@ -63,8 +68,9 @@ public final class GitExport {
      * @param pruned the number of commits that a prune has dropped, before and between the exported ones
      * @param otherTags the tags of commits that were not exported
      * @param escapedNames the names in Git of the branch and the tags whose names Git forbids
+     * @param sealed the number of sealed secrets in the files of the newest commit
      */
-    public record Result(long pruned, List<String> otherTags, SortedMap<String, String> escapedNames) {}
+    public record Result(long pruned, List<String> otherTags, SortedMap<String, String> escapedNames, long sealed) {}
 
     private final TreeService service;
     private final Options options;
@@ -166,6 +172,7 @@ public final class GitExport {
         FastImport git = new FastImport(
                 out, gitName(options.branch, service.refs(RefKind.BRANCH).keySet(), escaped));
         FolderHistory history = history();
+        Map<String, Long> sealedByFile = new HashMap<>();
         Runnable counter = listener.counter("of " + commits.size() + " exported so far");
         for (CommitId id : commits) {
             TreeState state = service.at(id.toString());
@@ -173,12 +180,18 @@ public final class GitExport {
             git.commit(state.commit(), coAuthors(state.commit()));
             if (step.isWhole()) {
                 git.removeAll();
+                sealedByFile.clear();
                 protoTexts
                         .apply(state.schema())
                         .forEach((name, text) -> git.write(SCHEMA + "/" + FastImport.fileName(name), text));
             }
             step.removed().forEach(name -> git.remove(FOLDER + "/" + name));
-            step.written().forEach(file -> git.write(FOLDER + "/" + file.name(), history.text(file)));
+            step.removed().forEach(sealedByFile::remove);
+            for (FolderHistory.File file : step.written()) {
+                String text = history.text(file);
+                git.write(FOLDER + "/" + file.name(), text);
+                sealedByFile.put(file.name(), SEALED.matcher(text).results().count());
+            }
             String manifest = history.manifest(Objects.requireNonNullElse(options.name, FOLDER));
             if (manifest != null) {
                 git.write(FOLDER + "/" + Manifest.FILE, manifest);
@@ -195,7 +208,8 @@ public final class GitExport {
         return new Result(
                 head.commit().sequence() - first + 1 - commits.size(),
                 tagsByCommit.values().stream().flatMap(List::stream).sorted().toList(),
-                escaped);
+                escaped,
+                sealedByFile.values().stream().mapToLong(Long::longValue).sum());
     }
 
     /** Returns the name of a branch or a tag in Git, and adds it to the escaped ones if it differs. */
