@@ -119,6 +119,25 @@ class HaltRemedyTest {
         }
     }
 
+    @Test
+    void anInventoryWarnsThatItBypassesAHalt() throws InterruptedException {
+        try (Reconciler push = start("main")) {
+            String[] inventory = {"find", "/devices/*", "--format", "ansible"};
+            assertThat(as("ben").run(inventory).succeeds().err()).isEmpty();
+            halt(push, "main", "/devices/olt-2");
+
+            assertThat(as("ben").run(inventory).err()).contains("reconciler push has halted", "revtree status push");
+            assertThat(as("north").run(inventory).err()).contains("reconciler push has halted");
+            assertThat(as("ben").run("find", "/adapters/*", "--format", "ansible").err())
+                    .doesNotContain("push");
+            assertThat(as("ben")
+                            .run("find", "/devices/*", "--format", "ansible", "--at", "main~1")
+                            .succeeds()
+                            .err())
+                    .isEmpty();
+        }
+    }
+
     private Reconciler start(String branch) throws InterruptedException {
         Reconciler push = Reconciler.builder(root, "push", "/devices/*", Message.class)
                 .branch(branch)

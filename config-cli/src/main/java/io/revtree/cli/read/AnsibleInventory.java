@@ -5,17 +5,23 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.FoundNode;
 import io.revtree.Schema;
+import io.revtree.cli.command.TreeConnection;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.Page;
 import io.revtree.service.TreeState;
 import io.revtree.service.text.Text;
+import io.revtree.service.value.Arguments;
 import io.revtree.service.value.NodeValues;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Rollouts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -140,6 +146,29 @@ final class AnsibleInventory {
             throw AnsibleValues.refusal(place, "Ansible reserves the name _meta; rename this group");
         }
         return hostsByGroup.computeIfAbsent(AnsibleValues.name(place, name), absent -> new LinkedHashSet<>());
+    }
+
+    /** Returns a warning for each reconciler that keeps the newest commit from nodes like these hosts, since a play would bypass it. */
+    List<String> notesOnWaves(TreeConnection tree, String pattern) {
+        Schema schema = state.schema();
+        List<String> notes = new ArrayList<>();
+        try {
+            for (ReconcilerStatus status : tree.service().reconcilers().list()) {
+                Rollouts rollouts = status.rollouts();
+                if (rollouts != null
+                        && (rollouts.halted() != null || rollouts.held() > 0)
+                        && status.branch().equals(tree.branch())
+                        && !Collections.disjoint(schema.typesOf(pattern), schema.typesOf(status.pattern()))) {
+                    notes.add("reconciler " + status.name()
+                            + (rollouts.halted() != null ? " has halted a roll-out" : " has held targets")
+                            + ", but a play with this inventory gives the newest commit to all its hosts; see revtree status "
+                            + Arguments.quoted(status.name()));
+                }
+            }
+        } catch (ConfigException e) {
+            // The caller may not see the reconcilers, which must not cost it the inventory.
+        }
+        return notes;
     }
 
     /** Prints one JSON object, with a line for each group and each host. */

@@ -159,6 +159,9 @@ public final class FindCommand extends RevealingCommand {
                 nodes.forEach(node -> inventory.add(node.path(), values.apply(node)));
             }
             inventory.addDefaults(pattern, values);
+            if (revisionRead() == null) {
+                inventory.notesOnWaves(tree, pattern).forEach(this::note);
+            }
             // Only a terminal needs the search for control characters, which takes a tenth of the time.
             inventory.print(terminal().interactive() ? out::line : line -> out.exact(line + "\n"), this::note);
             return;
