@@ -164,6 +164,9 @@ class AnsibleConverterTest {
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("converted"))))
                 .isEqualTo("rwx------");
+        assertThat(project.run("git init -q . && git add -A --dry-run").out())
+                .contains("inv/hosts")
+                .doesNotContain("converted/");
         assertThat(project.shell.run("revtree export").out()).doesNotContain("hidden", "987654321");
         assertThat(project.shell.effective("/hosts/h")).isEqualTo(json("""
     {groups: [web], a: hidden1, n: 987654321, b: true, e: null, l: [], m: {x: [hidden2], y: 987654321},
