@@ -221,7 +221,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
-    void aFailedTemplateEndsAnApprovedProposalButAMistakeInTheJobDoesNot() throws Exception {
+    void aFailedTemplateWithdrawsTheApprovalButAMistakeInTheJobDoesNot() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");
         job(0);
 
@@ -229,11 +229,14 @@ class RenderingPipelineTest extends AnsibleLab {
         assertThat(anna.run("proposals").out()).contains("needs approval");
         template("{{ mistyped }}");
         job(1);
-        assertThat(anna.run("proposals", "1").out()).doesNotContain("rejected");
+        assertThat(anna.run("proposals", "1", "--json").out()).contains("\"approver\"");
 
         template("{{ 1 / (9000 - mtu) }}");
         job(1);
-        assertThat(anna.run("proposals", "1").out()).contains("rejected", "revtree propose NAME");
+        assertThat(anna.run("proposals", "1", "--json").out()).doesNotContain("\"approver\"", "rejected");
+
+        template("mtu {{ mtu }}");
+        job(0);
     }
 
     @ParameterizedTest
