@@ -391,7 +391,7 @@ public class ConfigBranch extends TreeEditor {
 
     /**
      * Prepares to merge the files of a folder into this branch, as one commit. The base of the merge is the content that the folder
-     * last applied, or else the commit of its export; docs/guides/files.md has the rules. A preview writes nothing.
+     * last applied, or else the commit of its export; docs/reference/files.md has the rules. A preview writes nothing.
      *
      * <p>The preview and the commit throw {@link FolderException} if the files do not fit the patterns, or if a value differs and there
      * is no base; and {@link SecretException} for a plain secret. The commit needs format version 2.

@@ -26,7 +26,7 @@ class AnsibleGuideTest {
         }
         // A reader sees when a command in the background has started.
         String await = "\nuntil %s; do kill -0 $!; sleep 0.1; done";
-        String script = blocks("sh")
+        String script = blocks("guides", "sh")
                 .replace("access.yaml &", "access.yaml &" + await.formatted("(: </dev/tcp/127.0.0.1/7380) 2>/dev/null"))
                 .replace("--templates &", "--templates &" + await.formatted("[ -e db1.conf ] || ((SECONDS > 240))"))
                 .replace("7380", port)
@@ -35,7 +35,7 @@ class AnsibleGuideTest {
 
         ProgramRun run = project.run("trap 'kill %2 && wait %2 || true; kill %1; wait' EXIT\n" + script);
 
-        assertThat(run.out().lines()).containsSubsequence(blocks("text").lines().toList());
+        assertThat(run.out().lines()).containsSubsequence(blocks("guides", "text").lines().toList());
         assertThat(Files.getLastModifiedTime(folder.resolve("web1.conf")))
                 .isLessThan(Files.getLastModifiedTime(folder.resolve("web2.conf")));
 
@@ -52,7 +52,7 @@ class AnsibleGuideTest {
         project.file("inventory/group_vars/web.yml", "workers: 4\nntp: a");
         project.file("vars/nginx.yml", "workers: 8");
 
-        project.run(blocks("bash"));
+        project.run(blocks("reference", "bash"));
         Files.readAllLines(folder.resolve("import.sh")).stream()
                 .map(line -> line.replace(" converted", " " + folder.resolve("converted")))
                 .forEach(project.shell::run);
@@ -91,9 +91,9 @@ class AnsibleGuideTest {
         }
     }
 
-    private static String blocks(String language) throws IOException {
+    private static String blocks(String section, String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/guides/ansible.md")))
+                .matcher(Files.readString(Path.of("../docs", section, "ansible.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

@@ -31,7 +31,7 @@ class FoldersCommandTest {
 
         String head = marked.out().lines().reduce("", (first, last) -> last);
 
-        List<String> printed = Files.readAllLines(Path.of("../docs/guides/files.md")).stream()
+        List<String> printed = Files.readAllLines(Path.of("../docs/reference/files.md")).stream()
                 .filter(line -> line.startsWith("revtree folders"))
                 .map(line -> revtree.run(ShownCommand.arguments(line))
                         .succeeds()

@@ -58,8 +58,10 @@ class InferTest {
         revtree.file("defaults.yaml", "mtu: 1500");
         revtree.file("groups/web.yaml", "port: 80");
         revtree.file("hosts/a.yaml", "groups: [europe, web]");
-        List<Result> results = Files.readAllLines(Path.of("../docs/guides/existing-files.md")).stream()
-                .filter(line -> line.startsWith("revtree "))
+        List<Result> results = (Files.readString(Path.of("../docs/guides/existing-files.md"))
+                        + Files.readString(Path.of("../docs/reference/inference.md")))
+                .lines()
+                .filter(line -> line.matches("(\\$ )?revtree [a-z].*"))
                 .map(shell::run)
                 .toList();
 
@@ -75,6 +77,22 @@ class InferTest {
         new CommandLineRun(folder.resolve("other"))
                 .run("init", "--schema", folder.resolve("net.proto").toString(), "--root", "config.Root")
                 .fails(1, "--seal-with");
+    }
+
+    @Test
+    void theGuideShowsTheComparisonAndALaterFile() throws IOException {
+        revtree.file("devices/leaf1.yaml", "mtu: 1500\npassword: hunter2\nconsole-ports: [con0]\n");
+        revtree.file("devices/leaf2.yaml", "mtu: 9000\n");
+        shell.adopt("devices");
+        revtree.file("devices/leaf2.yaml", "mtu: 9000\nntp: ntp.example\n");
+
+        for (String heading : List.of("## 4. Compare", "## Later files")) {
+            ShownSession.Step step = ShownSession.below("guides/existing-files.md", heading)
+                    .steps()
+                    .get(0);
+            Result result = shell.run(step.command());
+            assertThat(step.matches(result)).as("%s", result).isTrue();
+        }
     }
 
     @Test

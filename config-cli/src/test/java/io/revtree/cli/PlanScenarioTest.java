@@ -330,15 +330,15 @@ class PlanScenarioTest {
         Files.delete(folder.resolve("config/devices/c.yaml"));
         String page = Files.readString(Path.of("../docs/guides/files.md"));
 
-        List<Result> results = page.substring(page.indexOf("## Plans"), page.indexOf("### Saved plans"))
+        List<Result> results = page.substring(0, page.indexOf("## New fields"))
                 .lines()
                 .filter(line -> line.matches("revtree (plan|apply) .*"))
                 .map(line -> run(ShownCommand.arguments(line)))
                 .toList();
 
-        assertThat(results).extracting(Result::code).containsExactly(0, 4, 0, 0);
+        assertThat(results).extracting(Result::code).containsExactly(0, 0, 4);
         assertThat(page).contains("```\n" + results.get(0).out() + "```");
-        run("ls /devices").prints("a", "b");
+        run("ls /devices").prints("a", "b", "c");
     }
 
     @Test

@@ -369,19 +369,18 @@ class TablesTest {
                 Files.readString(Path.of("../docs/guides/bulk-changes.md")).split("```\\w*\n", -1);
         CommandLineRun demo = new CommandLineRun(other).init();
         String file = demo.file("devices.csv", blocks[1]).toString();
-        StringBuilder transcript = new StringBuilder();
 
-        blocks[3].lines().filter(line -> line.startsWith("$ ")).forEach(line -> {
-            Result result = demo.run(
-                    ShownCommand.arguments(line.replace("devices.csv", file).replace(" >/dev/null", "")));
-            transcript
-                    .append(line)
-                    .append('\n')
-                    .append(line.endsWith("/dev/null") ? "" : result.out())
-                    .append(result.err());
-        });
-
-        assertThat(transcript).hasToString(blocks[3]);
+        for (String heading : List.of("## Importing a table", "## Changing the nodes that match")) {
+            String change = "";
+            for (ShownSession.Step step :
+                    ShownSession.below("guides/bulk-changes.md", heading).steps()) {
+                String id = change;
+                Result result = step.run(
+                        demo, line -> line.replace("devices.csv", file).replace("CHANGE_ID", id));
+                assertThat(step.matches(result)).as("%s", result).isTrue();
+                change = (result.out() + result.err()).replaceFirst("(?s).*change (\\w+).*", "$1");
+            }
+        }
     }
 
     @Test
