@@ -22,9 +22,11 @@ public final class Advisors {
 
     private static final List<Function<AdvisedWrite, Stream<Advice>>> ALL = List.of(
             ofSchema(SchemaRisks::weakenings),
+            ofSchema(SchemaRisks::brokenPairs),
             ofSchema(SchemaRisks::plainHistory),
             ofSchema(SchemaRisks::migrationSteps),
             ofSchema(SchemaRisks::lockOuts),
+            ofSchema(SchemaRisks::renamedPatterns),
             ofSchema(SchemaRisks::idleDeclarations),
             ofSchema(OutdatedCopies::branches),
             ofSchema(OutdatedCopies::files),
@@ -37,6 +39,7 @@ public final class Advisors {
             MisreadEdits::conditionsOnInherited,
             EmptyOverrides::advice,
             HiddenValues::advice,
+            HiddenValues::copies,
             FolderDrift::advice,
             PendingDecisions::reviews,
             PendingDecisions::mergedCommits,

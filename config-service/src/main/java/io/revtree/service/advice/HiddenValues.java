@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The advice about new own values that hide more of the inherited ones than their writer may expect. An edit sees own values alone, so one
  * that appends to an inherited list, or sets a part of an inherited message, replaces all of it.
  *
- * @param state the state before the write
+ * @param state the state whose layers count
  * @param appends whether the write has appended to a list. One that gives a whole list means to replace the inherited one
  */
 record HiddenValues(TreeState state, boolean appends) {
@@ -42,6 +42,38 @@ record HiddenValues(TreeState state, boolean appends) {
         }
         boolean appends = write.intent().edits().stream().anyMatch(HiddenValues::appends);
         return write.firstChanges().stream().flatMap(change -> new HiddenValues(write.before(), appends).of(change));
+    }
+
+    /** An imported export of effective values changes no device, but cuts every heir off from its layers. */
+    static Stream<Advice> copies(AdvisedWrite write) {
+        if (!write.intent().mayBeOutdated() || write.schema().layers().isEmpty()) {
+            return Stream.empty();
+        }
+        Places copied = Places.ofSample();
+        write.firstChanges().stream()
+                .filter(change -> new HiddenValues(write.after(), false).copiesInherited(change))
+                .limit(NAMED_MAX + 1)
+                .forEach(change -> copied.add(change.path()));
+        return copied.advice(
+                AdviceCode.HIDES_INHERITED,
+                places -> "the input copies inherited values into " + places
+                        + ", so later changes of the layers no longer arrive there; if it is an export, make that without"
+                        + " --effective");
+    }
+
+    /** Returns whether a change gives a node an own value that equals the one of its layers. */
+    private boolean copiesInherited(ConfigChange change) {
+        Message before = change.before();
+        Message after = change.after();
+        return change.kind() == ChangeKind.UPDATE
+                && before != null
+                && after != null
+                && !before.getAllFields().keySet().containsAll(after.getAllFields().keySet())
+                && offered(change.path(), null)
+                        .anyMatch(inherited -> inherited.isOverridden()
+                                && valueAt(before, inherited.field()).isJsonNull()
+                                && valueAt(after, inherited.field())
+                                        .equals(JsonSource.ofJson(inherited.json()).parse()));
     }
 
     /** Returns whether an edit appends to a list. */

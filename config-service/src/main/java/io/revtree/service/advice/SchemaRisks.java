@@ -50,6 +50,39 @@ public final class SchemaRisks {
                                         + " a reconciler fails each target that needs one; set them again, or keep the mark"));
     }
 
+    /** Fields are paired by name, so a rename on one side takes a value off the devices. */
+    static Stream<Advice> brokenPairs(AdvisedWrite write) {
+        if (write.olderSchema().layers().isEmpty()) {
+            return Stream.empty();
+        }
+        return Bridge.changes(write.olderSchema(), write.newerSchema()).stream()
+                .filter(change -> change.text().startsWith("- inheritance of "))
+                .map(change -> AdviceCode.WEAKENS_SCHEMA.at(
+                        declaration(change),
+                        "the new schema ends the " + change.text().substring("- ".length())
+                                + "; heirs and their devices lose the inherited values. To rename such a field, rename it"
+                                + " in both types"));
+    }
+
+    /** A reconciler whose pattern has an old name stops, so that its targets do not seem removed. */
+    static Stream<Advice> renamedPatterns(AdvisedWrite write) {
+        Schema older = write.olderSchema();
+        Schema newer = write.newerSchema();
+        // A migration that takes a pattern away is refused.
+        if (Bridge.bringsMigration(older, newer) || !Bridge.renames(older, newer)) {
+            return Stream.empty();
+        }
+        return write.service().reconcilers().list().stream()
+                .filter(each -> each.branch().equals(write.branch())
+                        && Bridge.fits(older, each.pattern())
+                        && !Bridge.fits(newer, each.pattern()))
+                .map(each -> AdviceCode.LOCKS_OUT_PROGRAMS.at(
+                        each.name(),
+                        "reconciler " + each.name() + " makes no further call, since its pattern " + each.pattern()
+                                + " has a renamed field; when nothing is due, stop it, run revtree reconcile --forget " + each.name()
+                                + ", and start it with the new pattern"));
+    }
+
     private static String declaration(SchemaChange change) {
         Matcher name = DECLARATION.matcher(change.text());
         return name.lookingAt() ? name.group(1) : change.text();
