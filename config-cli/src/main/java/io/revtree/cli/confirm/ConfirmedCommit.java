@@ -56,11 +56,14 @@ public final class ConfirmedCommit {
             String keeper = keeper(store);
             leaveTo(keeper, commit(write, printer));
         } else {
+            // Asking can take 15 s after a keeper has died, so it must not delay a rollback by Ctrl-C.
+            boolean isOnlyKeeper =
+                    !store.hasOneWriter() && service.confirmations().keeper() == null;
             // The guard comes first, since the commit itself may cut the line to the terminal.
             try (StopSignals signals = new StopSignals(terminal, unkept())) {
                 DeadlineStatus waiting = commit(write, printer);
                 if (waiting != null) {
-                    keep(waiting, store, signals);
+                    keep(waiting, store, isOnlyKeeper, signals);
                 }
             }
         }
@@ -118,9 +121,13 @@ public final class ConfirmedCommit {
         return status.state() != DeadlineStatus.State.WAITING;
     }
 
-    private void keep(DeadlineStatus waiting, StoreAddress store, StopSignals signals) {
+    private void keep(DeadlineStatus waiting, StoreAddress store, boolean isOnlyKeeper, StopSignals signals) {
         if (!isDecided(waiting)) {
             announceWait(waiting, store);
+            if (isOnlyKeeper) {
+                notes.tell("no server or reconciler keeps deadlines on this store, so the commit stays if this command"
+                        + " is killed or cut off from the store; start revtree serve where the change cannot reach it");
+            }
         }
         try (Keyboard keyboard = Keyboard.of(terminal, store.hasOneWriter())) {
             notes.conclude(new ForegroundWait(service.confirmations(), waiting, keyboard, signals, notes).run());

@@ -121,11 +121,20 @@ public final class RolloutCommand extends ReconcilerCommand {
                         + " lists them" + (mayBeHidden ? " for those who have the right steer" : "")));
         reconcilers.passWave(name, chosen.number(), chosen.wave());
         note("roll-out " + chosen.number() + " has passed " + RolloutLines.presentWave(chosen));
+        // Without --number, a halted roll-out is chosen even if the caller meant to skip the soak of another.
+        if (chosen.phase() == Rollout.Phase.HALTED
+                && chosen.waves().get(chosen.wave() - 1).failed() > 0) {
+            note("that wave had halted"
+                    + (chosen.causes().isEmpty() ? "" : " at " + Text.plain(String.join(", ", chosen.causes())))
+                    + ", and further targets may now get the change that failed; to stop that: "
+                    + nextCommand("rollout " + name + " stop"));
+        }
     }
 
     private void now(TreeConnection tree, Output out) {
         FreedTargets targets = tree.service().reconcilers().free(name, Objects.requireNonNullElse(path, "/"));
         note(Text.count(targets.freed(), "held target is", "held targets are") + " free"
+                + (targets.freed() == 0 ? "" : ", and will pass without a health check")
                 + (targets.commits().isEmpty() ? "" : "; this sends these commits:"));
         try (Table table = new Table(out, "COMMIT", "AUTHOR", "MESSAGE")) {
             for (CommitId id : targets.commits()) {
