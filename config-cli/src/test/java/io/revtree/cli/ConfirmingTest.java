@@ -252,6 +252,22 @@ class ConfirmingTest {
     }
 
     @Test
+    void aWaitingCommandWarnsIfItIsTheOnlyKeeper() throws IOException {
+        String warning = "no server or reconciler keeps deadlines on this store";
+        try (AskingCommand set = setVlan(true)) {
+            set.type("rollback");
+            ended(set.end(), 1, warning);
+        }
+        try (ConfigRoot keeper = ConfigRoot.builder(store).keepDeadlines(true).load()) {
+            RunningCommand.await(() -> keeper.confirmations().keeper() != null, () -> "the keeper has its lease");
+            try (AskingCommand set = setVlan(true)) {
+                set.type("rollback");
+                assertThat(ended(set.end(), 1, "was rolled back").err()).doesNotContain(warning);
+            }
+        }
+    }
+
+    @Test
     void aServerKeepsTheDeadlineAndAPipelineWaitsForTheOutcome() throws IOException {
         try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
             CommandLineRun client = served.client();
@@ -297,6 +313,8 @@ class ConfirmingTest {
             CommandLineRun client = served.client();
             client.run("add", "/devices", "id=olt-01", "vlan=5").commit();
             ShownSession.below(GUIDE, "## Command line").replay(client, identity());
+            assertThat(client.run("get", "/devices/olt-01", "--field", "vlan").lines())
+                    .containsExactly("7");
         }
     }
 
@@ -306,17 +324,25 @@ class ConfirmingTest {
             CommandLineRun client = served.client();
             client.run("add", "/devices", "id=olt-01", "vlan=5", "labels.site=Faro")
                     .commit();
-            ShownSession.below(GUIDE, "## Rollback").replay(client, identity());
+            client.run("set", "/devices/olt-01", "vlan=7", "labels.site=Porto", "--confirm-within", "10m");
+            ShownSession.below("reference/deadlines.md", "## Rollback").replay(client, identity());
+            assertThat(client.run("get", "/devices/olt-01", "--format", "yaml").out())
+                    .contains("vlan: 9", "site: Faro");
         }
     }
 
     @Test
-    void theRepeatedWriteOfTheManualReliesOnTheWaitingCommit() throws IOException {
+    void aRepeatedWriteReliesOnTheWaitingCommit() throws IOException {
         try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
             CommandLineRun client = served.client();
             client.run("add", "/devices", "id=olt-01", "vlan=5").commit();
             client.run("set", "/devices/olt-01", "vlan=7", "--confirm-within", "10m");
-            ShownSession.below(GUIDE, "## Writes beside a waiting commit").replay(client, identity());
+            ended(
+                    client.run("set", "/devices/olt-01", "vlan=7"),
+                    0,
+                    "nothing changed",
+                    "[relies-on-unconfirmed]",
+                    "revtree unconfirmed --wait ");
         }
     }
 

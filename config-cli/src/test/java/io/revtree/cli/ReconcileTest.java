@@ -358,10 +358,11 @@ class ReconcileTest extends ReconciledLab {
                 Files.readString(Path.of("../docs/guides/rollouts.md")).split("```(sh)?\n", 5);
         script("ping", "test ! -e \"$3.down\"");
         cli = cli.with("PATH", folder + ":" + System.getenv("PATH"));
-        String shown = blocks[1]
+        String shown = blocks[3]
+                .substring(blocks[3].indexOf("revtree "))
                 .strip()
                 .replace("10m", "0s")
-                .replace("./healthy.sh", program("healthy.sh", blocks[3]))
+                .replace("./healthy.sh", program("healthy.sh", blocks[1]))
                 .replace("./push.sh", script("push.sh", RECORD));
 
         try (RunningCommand push = cli.start(ShownCommand.arguments(shown))) {

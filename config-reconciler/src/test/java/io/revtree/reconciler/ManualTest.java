@@ -90,7 +90,7 @@ class ManualTest extends Campuses {
     }
 
     @Test
-    void theExampleOfADeadlineIsConfirmedByItsDevice() throws IOException {
+    void aDeadlineIsConfirmedByItsDevice() {
         ConfigRoot root = create(1);
         start(root);
 
@@ -99,7 +99,6 @@ class ManualTest extends Campuses {
 
         await(() -> root.confirmations().unconfirmed().isEmpty());
         assertThat(root.get(path("s0"), Switch.class).getVlan()).isEqualTo(20);
-        assertIsInTheManual("confirming.md", "## With a reconciler");
     }
 
     @Test
@@ -132,7 +131,7 @@ class ManualTest extends Campuses {
         }
         assertThat(harmed).hasSize(2);
         assertThat(devices.mtus.values()).hasSize(40).containsOnly(1500);
-        assertIsInTheManual("rollouts.md", "## Rolling back automatically");
+        assertIsInTheManual("rollouts.md", "## Java");
     }
 
     @Test

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The options of a reconciler's roll-outs, which docs/guides/rollouts.md explains.
+ * The options of a reconciler's roll-outs, which docs/reference/rollouts.md explains.
  *
  * @param sizes the value of {@code --waves}
  * @param waveBy the field whose values are the rings; empty for none
