@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
@@ -32,6 +34,8 @@ import org.springframework.core.annotation.OrderUtils;
  * force stops the start.
  */
 final class CheckBeans implements BeanPostProcessor, ConfigRootCustomizer, SmartInitializingSingleton {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CheckBeans.class);
 
     private final ObjectProvider<ConfigRoot> root;
     private final ConfigurableListableBeanFactory beans;
@@ -164,8 +168,9 @@ final class CheckBeans implements BeanPostProcessor, ConfigRootCustomizer, Smart
     /** Creates the beans of all checks, also lazy ones, and refuses methods that would never be called. */
     @Override
     public void afterSingletonsInstantiated() {
+        Declared present = find();
         List<CheckMethod> methods =
-                find().methods.values().stream().flatMap(List::stream).toList();
+                present.methods.values().stream().flatMap(List::stream).toList();
         methods.forEach(method -> method.refuseIdleIn(root.getObject().head()));
         Declared found = declared;
         if (found != null) {
@@ -176,6 +181,12 @@ final class CheckBeans implements BeanPostProcessor, ConfigRootCustomizer, Smart
         } else if (!methods.isEmpty()) {
             throw new IllegalStateException(methods.get(0) + " is not in force, because the application builds its own"
                     + " ConfigRoot; pass its builder to all beans of ConfigRootCustomizer");
+        } else if (!present.checks.isEmpty()) {
+            // Only a warning, because the application may have given these beans to its builder itself.
+            LOG.warn(
+                    "the starter has not registered the commit checks {}, because the application builds its own ConfigRoot; pass"
+                            + " its builder to all beans of ConfigRootCustomizer",
+                    present.checks);
         }
     }
 }

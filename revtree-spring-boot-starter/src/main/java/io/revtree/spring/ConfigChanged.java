@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  * called for each commit; or nothing. If changes were lost, as when the branch was deleted and created again, a method
  * that takes a {@link ConfigChange} gets each node that exists as an added one.
  *
- * <p>Calls of one method come one after the other, in the order of commits. An exception is logged, and the next commit
+ * <p>Calls of one method come one after the other, in the order of commits. An exception is logged, and the next change
  * follows. The calls begin when the application has created its beans. Data that their constructors read from the tree
  * stays up to date if the method applies each change to it.
  */

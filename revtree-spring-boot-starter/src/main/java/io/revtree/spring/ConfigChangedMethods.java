@@ -24,6 +24,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -41,6 +43,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigChangedMethods.class);
     private static final String TAG_PREFIX = "listeners/";
 
     private final ObjectProvider<ConfigRoot> root;
@@ -70,7 +73,26 @@ final class ConfigChangedMethods implements BeanPostProcessor, SmartLifecycle {
             } else if (method.getParameterTypes()[0] == ConfigEvent.class) {
                 ReflectionUtils.invokeMethod(method, bean, event);
             } else {
-                changes(event, missed).forEach(change -> ReflectionUtils.invokeMethod(method, bean, change));
+                callForEach(changes(event, missed));
+            }
+        }
+
+        /** Passes on every change, since none is delivered again, and then throws the first failure. */
+        private void callForEach(List<ConfigChange> changes) {
+            RuntimeException first = null;
+            for (ConfigChange change : changes) {
+                try {
+                    ReflectionUtils.invokeMethod(method, bean, change);
+                } catch (RuntimeException e) {
+                    if (first == null) {
+                        first = e;
+                    } else {
+                        LOG.warn("{} has also failed for {}: {}", this, change.path(), e.toString());
+                    }
+                }
+            }
+            if (first != null) {
+                throw first;
             }
         }
 

@@ -31,6 +31,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /** Opens the tree that {@code revtree.url} and {@code revtree.root-type} name, and creates it if there is none. */
@@ -93,7 +95,6 @@ public final class RevtreeAutoConfiguration {
         Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
         ConfigRoot.Builder builder =
                 ConfigRoot.builder(store, schema).follow(properties.follow()).formatVersion(properties.formatVersion());
-        Optional.ofNullable(properties.serializable()).ifPresent(builder::serializable);
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {
@@ -140,6 +141,13 @@ public final class RevtreeAutoConfiguration {
     @Bean
     ConfigRootCustomizer revtreeKeyringCustomizer(ObjectProvider<Keyring> keyring) {
         return builder -> keyring.ifAvailable(builder::keyring);
+    }
+
+    /** Applies {@code revtree.serializable}, also to a root that the application builds. Other customizers can override it. */
+    @Bean
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    ConfigRootCustomizer revtreeSerializableCustomizer(RevtreeProperties properties) {
+        return builder -> Optional.ofNullable(properties.serializable()).ifPresent(builder::serializable);
     }
 
     /** Ends the start if the key file is that of another tree, also with lazy initialization. */

@@ -250,7 +250,7 @@ class ConfigChangedTest {
     }
 
     @Test
-    void aFailedCallIsNotRepeatedOnceALaterOneHasSucceeded() {
+    void aFailedCallSkipsNoOtherChangeAndIsNotRepeatedOnceALaterOneHasSucceeded() {
         BlockingQueue<String> calls = new LinkedBlockingQueue<>();
         application.withBean(FailingListener.class, calls).run(context -> {
             other.transactVoid(tx -> List.of("a", "b", "c")
@@ -259,7 +259,8 @@ class ConfigChangedTest {
             add("d");
             add("e"); // once it is delivered, the tag is at the commit before or later
             assertThat(List.of(calls.take(), calls.take(), calls.take(), calls.take()))
-                    .containsExactly("/adapters/a", "/adapters/b", "/adapters/d", "/adapters/e");
+                    .containsExactly("/adapters/a", "/adapters/b", "/adapters/c", "/adapters/d");
+            assertThat(calls.take()).isEqualTo("/adapters/e");
         });
         add("f");
         application.withBean(FailingListener.class, calls).run(context -> {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
@@ -35,6 +36,8 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.annotation.Order;
@@ -368,6 +371,19 @@ class ConfigCheckTest {
         assertDoesNotStart(
                 application.withBean(Vlans.class).withBean(ConfigRoot.class, () -> ConfigRoot.load(store)),
                 "is not in force");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aCheckBeanThatARootOfTheApplicationMayLackIsNamed(CapturedOutput log) {
+        ApplicationContextRunner checked = application.withBean("quota", CommitCheck.class, () -> (commit, out) -> {});
+        checked.withUserConfiguration(OwnRoot.class)
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(log.getAll()).doesNotContain("[quota]");
+
+        checked.withBean(ConfigRoot.class, () -> ConfigRoot.load(store))
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(log.getAll()).contains("has not registered the commit checks [quota]");
     }
 
     static class InAnOutage {

@@ -69,6 +69,24 @@ class RevtreeAutoConfigurationTest {
                         .isOne());
     }
 
+    @Test
+    void thePropertyAlsoReachesARootOfTheApplication() {
+        application
+                .withPropertyValues("revtree.serializable=true")
+                .withUserConfiguration(ConfigCheckTest.OwnRoot.class)
+                .run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
+                        .isOne());
+    }
+
+    @Test
+    void aCustomizerOfTheApplicationOverridesTheProperty() {
+        application
+                .withPropertyValues("revtree.serializable=true")
+                .withBean(ConfigRootCustomizer.class, () -> builder -> builder.serializable(false))
+                .run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
+                        .isZero());
+    }
+
     private static int conflictsOfAnOutdatedRead(ConfigRoot root) {
         try (ConfigTransaction transaction = root.begin()) {
             long count = transaction.count("/adapters");
