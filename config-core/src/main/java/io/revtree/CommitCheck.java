@@ -2,7 +2,7 @@ package io.revtree;
 
 /**
  * A condition that every commit of a root must meet, on all its branches. {@link ConfigRoot.Builder#check} adds one.
- * docs/guides/checks.md has the rules.
+ * docs/reference/callbacks.md has the rules.
  *
  * <pre>{@code
  * CommitCheck vlans = (commit, out) -> {

@@ -760,7 +760,7 @@ public class ConfigBranch extends TreeEditor {
     /**
      * Calls a listener for each commit to this branch that changes a matching node, whichever process makes it. It
      * starts after the newest state that this process knows. Events come in the order of commits, each exactly once.
-     * docs/guides/watching.md has the rules.
+     * docs/reference/callbacks.md has the rules.
      *
      * @param pattern a path with wildcards, as for {@link #find(String)}
      * @param listener called in a thread of the root's executor

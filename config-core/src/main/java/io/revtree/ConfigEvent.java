@@ -2,7 +2,7 @@ package io.revtree;
 
 /**
  * An event for a {@link ConfigListener}: one commit, several commits at once, or a whole state to start from.
- * docs/guides/watching.md has the rules. Immutable.
+ * docs/reference/callbacks.md has the rules. Immutable.
  */
 public sealed interface ConfigEvent permits Committed, Skipped, Resync {
 

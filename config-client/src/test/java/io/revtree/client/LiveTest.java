@@ -68,8 +68,11 @@ class LiveTest {
             assertThat(withPassword.get().getPassword()).isEqualTo("sesame");
         }
         String source = Files.readString(Path.of("src/test/java/io/revtree/client/LiveTest.java"));
-        assertThat(java.util.regex.Pattern.compile("(?s)```java\n(.*?)```")
-                        .matcher(Files.readString(Path.of("../docs/guides/client.md")))
+        // The starter's ManualTest compares the bean.
+        String pages = Files.readString(Path.of("../docs/guides/client.md"))
+                + Files.readString(Path.of("../docs/reference/client.md"));
+        assertThat(java.util.regex.Pattern.compile("(?s)```java\n(?!@Bean)(.*?)```")
+                        .matcher(pages)
                         .results())
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));

@@ -4,13 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.revtree.ChangeId;
 import io.revtree.CommitCheck;
-import io.revtree.CommitOptions;
-import io.revtree.CommitOutcome;
-import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigTransaction;
 import io.revtree.FoundNode;
 import io.revtree.RuleViolationException;
 import io.revtree.examples.access.Device;
@@ -20,8 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -83,23 +76,6 @@ class ChecksPageTest {
     }
 
     @Test
-    void thePreviewedChangeLands() {
-        try (ConfigRoot root = open()) {
-            Consumer<ConfigTransaction> edits = tx -> tx.remove("/devices/onu-01-00");
-            ConfigPreview preview = root.prepare(edits).preview(); // changes, conflicts, violations
-
-            ChangeId reviewed = Objects.requireNonNull(preview.changeId());
-            CommitOutcome outcome = root.with(CommitOptions.standard().expect(reviewed))
-                    .prepare(edits)
-                    .submit();
-
-            assertThat(outcome.kind()).isEqualTo(CommitOutcome.Kind.COMMITTED);
-            assertThat(root.diff(outcome.previous().toString(), "main").changes())
-                    .isEqualTo(preview.changes());
-        }
-    }
-
-    @Test
     void thePageShowsTheTestedCode() throws IOException {
         String tested = withoutSpace(Files.readString(THIS_FILE));
         List<String> shown = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
@@ -107,7 +83,7 @@ class ChecksPageTest {
                 .results()
                 .map(block -> withoutSpace(block.group(1)))
                 .toList();
-        assertThat(shown).hasSize(4).allSatisfy(code -> assertThat(tested).contains(code));
+        assertThat(shown).hasSize(2).allSatisfy(code -> assertThat(tested).contains(code));
     }
 
     private static String withoutSpace(String code) {

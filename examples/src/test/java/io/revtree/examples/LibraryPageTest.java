@@ -15,11 +15,12 @@ import io.revtree.status.Arrival;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,39 +36,39 @@ class LibraryPageTest {
     static final ContainerPath<Device> DEVICES = ContainerPath.of("/devices", Device.class);
 
     @Test
-    void theExamplesOfTheGuideWork(@TempDir Path folder) throws IOException {
-        String url = "rocksdb:" + folder.resolve("inventory");
+    void theFirstProgramPrintsWhatTheGuideShowsAtEachRun(@TempDir Path folder) throws IOException {
+        String page = Files.readString(Path.of("../docs/guides/library.md"));
+        for (int run = 0; run < 2; run++) {
+            StringWriter printed = new StringWriter();
+            firstProgram("rocksdb:" + folder.resolve("inventory"), new PrintWriter(printed));
+            assertThat(page).containsIgnoringNewLines("com.example.Main" + printed + "```");
+        }
+        String shown = page.split("main\\(String\\[] args\\) \\{", -1)[1].split("}\n```", -1)[0];
+        assertThat(Files.readString(THIS_FILE))
+                .containsIgnoringWhitespaces(
+                        shown.replace("\"rocksdb:./inventory\"", "url").replace("System.out", "out"));
+    }
+
+    private static void firstProgram(String url, PrintWriter out) {
         try (KvStore store = KvStores.open(url);
                 ConfigRoot root = ConfigRoot.builder(store)
                         .follow(true)
                         .serializable(true)
                         .open(Network.getDefaultInstance())) {
             NodePath<Adapter> xgs = ADAPTERS.child("olt-xgs");
-            root.add(
-                    ADAPTERS,
-                    Adapter.newBuilder().setId("olt-xgs").setVersion("2.0").build());
+            if (!root.exists(xgs)) {
+                root.add(
+                        ADAPTERS,
+                        Adapter.newBuilder().setId("olt-xgs").setVersion("2.0").build());
+            }
             root.tag("before-upgrade");
+
             root.edit(xgs, adapter -> adapter.toBuilder().setVersion("2.1").build());
-            root.diff("before-upgrade", "main").changes(); // what changed?
-            root.restore(xgs.toString(), "before-upgrade"); // undo it, for this adapter alone
+            out.println(root.diff("before-upgrade", "main"));
 
-            assertThat(root.get(xgs).getVersion()).isEqualTo("2.0");
-
-            root.transactVoid(
-                    tx -> { // runs again if another commit changes what it has read
-                        Adapter adapter = tx.get(xgs);
-                        tx.update(xgs, adapter.toBuilder().setVersion("2.1").build());
-                        tx.message("upgrade the XGS adapter");
-                    });
-
-            Optional<Adapter> before = root.at("before-upgrade").getIfPresent(xgs); // the adapter as it was
-
-            assertThat(before.map(Adapter::getVersion)).contains("2.0");
-            assertThat(root.get(xgs).getVersion()).isEqualTo("2.1");
-            assertThat(root.head().commit().message()).isEqualTo("upgrade the XGS adapter");
+            root.restore(xgs.toString(), "before-upgrade"); // for this adapter alone
+            out.println("restored: " + root.get(xgs).getVersion());
         }
-        assertIsTested("docs/guides/library.md", 1);
-        assertIsTested("docs/guides/library.md", 2);
     }
 
     @Test

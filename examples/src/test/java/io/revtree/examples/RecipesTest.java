@@ -2,17 +2,18 @@ package io.revtree.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitOptions;
+import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigEvent;
+import io.revtree.ConfigPreview;
 import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ContainerPath;
-import io.revtree.FaultKind;
 import io.revtree.MergeChoice;
-import io.revtree.NodeNotFoundException;
 import io.revtree.NodePath;
 import io.revtree.RevisionId;
 import io.revtree.Schema;
@@ -29,11 +30,13 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -70,7 +73,7 @@ class RecipesTest {
             assertThat(version(root)).isEqualTo("2.1");
 
             Adapter edited = Adapter.newBuilder().setId("olt").setVersion("2.2").build();
-            String read = root.head().commit().id().toString(); // the client keeps it while its user edits
+            String read = root.head().commit().id().toString();
             try (ConfigTransaction tx = root.begin(read)) {
                 tx.update(OLT, edited);
                 tx.commit(); // merged with what others changed meanwhile
@@ -79,7 +82,7 @@ class RecipesTest {
 
             RevisionId etag = root.head().revision(OLT.toString(), 0);
             root.transactVoid(tx -> {
-                tx.require(OLT.toString(), 0, etag); // a conflict if the adapter has other fields by now
+                tx.require(OLT.toString(), 0, etag);
                 tx.update(OLT, edited);
             });
 
@@ -95,9 +98,8 @@ class RecipesTest {
             try (Stream<ConfigEvent> history = root.history(OLT.toString())) {
                 history.limit(10).forEach(event -> log.info("{}", event));
             }
-            Commit version = root.blame(OLT.toString()).get("version"); // who set this field, when, and why
+            Commit version = root.blame(OLT.toString()).get("version");
             assertThat(version).extracting(Commit::author).isNotEqualTo("");
-            log.info("{}", root.diff("main~1", "main")); // ~ /adapters/olt version: "2.0" -> "2.1"
 
             root.transactVoid(tx -> tx.find(DEVICES.each().each("ports", Port.class))
                     .forEach(port -> {
@@ -111,7 +113,7 @@ class RecipesTest {
                     .extracting(Port::getLabel)
                     .containsExactly("onu-1 port 1", "onu-1 port 2");
 
-            ContainerPath<Port> ports = ContainerPath.of("/ports", Port.class); // paths begin at the device
+            ContainerPath<Port> ports = ContainerPath.of("/ports", Port.class);
             try (ConfigProxy device = root.proxy(DEVICES.child("onu-1"))) {
                 device.edit(
                         ports.child(1),
@@ -122,7 +124,24 @@ class RecipesTest {
                     .singleElement()
                     .satisfies(port -> assertThat(port.getLabel()).isEqualTo("uplink"));
         }
-        assertThat(status(new NodeNotFoundException("/x", "no such node"))).isEqualTo(404);
+    }
+
+    @Test
+    void thePreviewedChangeLands() {
+        try (KvStore store = KvStores.open("memory:");
+                ConfigRoot root = open(store, Inventory.network())) {
+            Consumer<ConfigTransaction> edits = tx -> tx.remove("/devices/onu-01-00");
+            ConfigPreview preview = root.prepare(edits).preview(); // changes, conflicts, violations
+
+            ChangeId reviewed = Objects.requireNonNull(preview.changeId());
+            CommitOutcome outcome = root.with(CommitOptions.standard().expect(reviewed))
+                    .prepare(edits)
+                    .submit();
+
+            assertThat(outcome.kind()).isEqualTo(CommitOutcome.Kind.COMMITTED);
+            assertThat(root.diff(outcome.previous().toString(), "main").changes())
+                    .isEqualTo(preview.changes());
+        }
     }
 
     @Test
@@ -166,9 +185,7 @@ class RecipesTest {
     }
 
     private static ConfigRoot open(KvStore store, Network initial) {
-        ConfigRoot root =
-                ConfigRoot.builder(store).follow(true).serializable(true).open(initial);
-        return root;
+        return ConfigRoot.builder(store).follow(true).serializable(true).open(initial);
     }
 
     private static int allocate(ConfigRoot root, String id) {
@@ -207,17 +224,6 @@ class RecipesTest {
         return root.get(OLT).getVersion();
     }
 
-    private static int status(Throwable fault) {
-        int status = switch (FaultKind.of(fault)) {
-            case NOT_FOUND -> 404;
-            case CONFLICT, EXISTS -> 409;
-            case TRY_AGAIN -> 503;
-            case INVALID, REFUSED, TOO_LARGE -> 400;
-            default -> 500;
-        };
-        return status;
-    }
-
     @Test
     void thePageShowsTheTestedCode() throws IOException {
         String tested = withoutSpace(Files.readString(THIS_FILE));
@@ -229,6 +235,9 @@ class RecipesTest {
         assertThat(shown)
                 .hasSizeGreaterThan(10)
                 .allSatisfy(code -> assertThat(tested).contains(code));
+
+        String proxy = Files.readString(PAGE.resolveSibling("proxies.md")).split("```(java)?", -1)[1];
+        assertThat(tested).contains(withoutSpace(proxy));
     }
 
     private static String withoutSpace(String code) {

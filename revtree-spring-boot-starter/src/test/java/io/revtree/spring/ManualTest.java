@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
@@ -34,16 +35,25 @@ class ManualTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"spring-boot.md", "spring-deployment.md"})
+    @ValueSource(strings = {"guides/spring-boot.md", "guides/spring-deployment.md", "reference/spring-boot.md"})
     void thePageShowsCompiledCode(String page) throws IOException {
         String compiled = COMPILED.stream().map(ManualTest::sources).collect(Collectors.joining());
         List<String> shown = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/guides", page)))
+                .matcher(Files.readString(Path.of("../docs", page)))
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("…", -1))) // an ellipsis stands for omitted code
                 .map(ManualTest::withoutSpace)
                 .toList();
         assertThat(shown).isNotEmpty().allSatisfy(code -> assertThat(compiled).contains(code));
+    }
+
+    @Test
+    void theGuideToTheClientShowsACompiledBean() {
+        String bean = read(Path.of("../docs/guides/client.md"))
+                .split("##SpringBoot", -1)[1]
+                .split("```java", -1)[1]
+                .split("```", -1)[0];
+        assertThat(sources(COMPILED.get(0))).contains(bean);
     }
 
     private static String sources(Path folder) {
