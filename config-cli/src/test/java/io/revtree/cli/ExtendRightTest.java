@@ -168,6 +168,18 @@ class ExtendRightTest {
     }
 
     @Test
+    void adviceInTheVariableStopsAProposalThatIsMadeAnew() {
+        String id = teams.run("north", importing("n2", "zone: a") + " --propose");
+        teams.run("north", "set /hosts/n2 ntp=https://u:hunter2x@ntp.example --branch proposals/" + id);
+        teams.run("admin", importing("s1", "workers: 1") + " --override");
+        teams.shell.revtree.with("REVTREE_FAIL_ON", "unmarked-secret");
+
+        assertThat(teams.refusal("north", "propose --anew " + id))
+                .contains("[unmarked-secret]", "leave that out of REVTREE_FAIL_ON");
+        assertThat(teams.run("north", "proposals")).hasLineCount(1).startsWith(id);
+    }
+
+    @Test
     void aRemovalIsProposedAnewToo() {
         teams.shell.revtree.file("later/hosts/n1.yaml", "groups: [all]\nzone: a\n");
         String id = teams.run("admin", "import later/hosts /hosts --extend --prune --propose");

@@ -1,18 +1,23 @@
 package io.revtree.cli.proposal;
 
 import io.revtree.cli.advice.AdviceLines;
+import io.revtree.cli.advice.FailOnOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServerAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.DeadlineOptions;
 import io.revtree.cli.format.ProposalLines;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
+import io.revtree.service.request.AdviceCode;
+import io.revtree.service.request.AdviceException;
 import io.revtree.service.review.RenewedProposal;
 import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,14 +92,16 @@ public final class ProposeCommand extends ProposalCommand {
         if (source != null || into != null || title != null || deadline.ofProposal() != null) {
             throw usage("--anew keeps the branch and the title of the proposal; give nothing but its id");
         }
+        Set<AdviceCode> failOn = new FailOnOption().codes(terminal());
+        AdviceLines advice = new AdviceLines(terminal(), this::nextCommand);
         try (TreeConnection tree = openToCommit(author(), key, false)) {
             Review review = review(tree, id, 0);
             String caller =
                     address() instanceof ServerAddress server ? server.caller().name() : author().name(terminal());
             refusals(tree, out, review.proposal()).run(() -> {
-                Outcome outcome = RenewedProposal.of(tree.service(), review, caller);
+                Outcome outcome = RenewedProposal.of(tree.service(), review, caller, failOn);
                 Proposal opened = outcome.proposal();
-                new AdviceLines(terminal(), this::nextCommand).print(outcome.advice());
+                advice.print(outcome.advice());
                 if (opened == null) {
                     note(Text.plain(review.proposal().into()) + " has all of the change, so proposal " + id
                             + " is closed");
@@ -102,6 +109,12 @@ public final class ProposeCommand extends ProposalCommand {
                     print(opened, out);
                 }
             });
+        } catch (AdviceException e) {
+            advice.print(e.advice());
+            throw new CommandFault(
+                    "stopped by " + e.codes() + "; proposal " + id
+                            + " stays open. To allow the change, leave that out of REVTREE_FAIL_ON",
+                    e);
         }
     }
 

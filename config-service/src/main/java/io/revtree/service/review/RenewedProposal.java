@@ -17,6 +17,7 @@ import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.UpgradedState;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.Edit;
@@ -74,9 +75,10 @@ public final class RenewedProposal {
      * Proposes the change of an open proposal anew, and rejects the old one. The new one needs its own approvals.
      *
      * @param caller the name of the caller, who must be the only author; any other could then approve their own change
+     * @param failOn the advice that refuses the new proposal, and leaves the old one open
      * @return the outcome with the new proposal; without one if the target has all of the change
      */
-    public static Outcome of(TreeService tree, Review review, String caller) {
+    public static Outcome of(TreeService tree, Review review, String caller, Set<AdviceCode> failOn) {
         Proposal old = review.proposal();
         CommitId base = review.mergeBase();
         CommitId head = review.head();
@@ -92,7 +94,7 @@ public final class RenewedProposal {
             throw RequestException.forbidden("proposal " + old.id()
                     + " has hidden parts or commits of others; reject it, and let them make the change again");
         }
-        Outcome outcome = new RenewedProposal(tree, old, base, head).propose();
+        Outcome outcome = new RenewedProposal(tree, old, base, head).propose(failOn);
         Proposal opened = outcome.proposal();
         int comments = review.comments().size() + review.hiddenComments();
         if (opened != null && opened.id() != old.id() && comments > 0) {
@@ -114,7 +116,7 @@ public final class RenewedProposal {
         return outcome;
     }
 
-    private Outcome propose() {
+    private Outcome propose(Set<AdviceCode> failOn) {
         tree.diff(new DiffRequest(
                         base.commit().id().toString(), proposed.commit().id().toString(), null, false))
                 .changes()
@@ -125,7 +127,9 @@ public final class RenewedProposal {
                                 null,
                                 new Write.Edits(
                                         edits, List.of(), target.commit().id().toString())),
-                        new WriteOptions(proposal.title(), false, null, Choices.NONE, 0, null).by(Passage.PROPOSAL),
+                        new WriteOptions(proposal.title(), false, null, Choices.NONE, 0, null)
+                                .by(Passage.PROPOSAL)
+                                .failingOn(failOn),
                         nodes -> {})
                 .outcome();
     }
