@@ -58,7 +58,7 @@ class SecretOptionsTest {
 
     @Test
     void theExampleOfTheManualSealsBothFields() throws IOException {
-        String manual = Files.readString(Path.of("../docs/guides/secrets.md"));
+        String manual = Files.readString(Path.of("../docs/reference/secrets.md"));
         String[] blocks = manual.substring(manual.indexOf("## Marking fields")).split("```(proto)?\n", -1);
         revtree.file("lab.proto", "syntax = \"proto3\";\n" + blocks[1]);
 
@@ -76,6 +76,26 @@ class SecretOptionsTest {
         revtree.run("add", "/users", "name=ann", "password=hunter2", "token=hunter3")
                 .succeeds();
         assertThat(revtree.run("export").out()).contains("revtree:sealed:").doesNotContain("hunter");
+    }
+
+    @Test
+    void aFieldNeedsNoPackageUnlessItsNameIsAmbiguous() {
+        String proto = revtree.file(
+                        "lab.proto",
+                        LAB.formatted("message Db { string pin = 1; } Db db = 3;")
+                                + "package lab; message Db { string pin = 1; }")
+                .toString();
+        revtree.run("init", "--root", "lab.Lab", "--schema", proto, "--seal-with", file(key("lab.key")))
+                .succeeds();
+
+        assertThat(revtree.run("schema", "--secret", "User.password").out())
+                .contains("lab.User.password = 2: secret is on");
+        assertThat(revtree.run("schema", "--no-secret", "User.password").out())
+                .contains("lab.User.password = 2: secret is off");
+        revtree.run("schema", "--secret", "Db.pin").fails(2, "lab.Db.pin, lab.User.Db.pin");
+        revtree.run("schema", "--secret", "/users/* password").fails(2, "lab.User.password");
+        revtree.run("schema", "--secret", "User.password", "--no-secret", "lab.User.password")
+                .fails(2, "name the same field");
     }
 
     @Test

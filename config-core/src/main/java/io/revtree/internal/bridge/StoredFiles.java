@@ -74,6 +74,11 @@ public final class StoredFiles {
         return OwnerOptions.countValueRules(files);
     }
 
+    /** Returns the full names of all fields. */
+    public Set<String> fields() {
+        return fields(field -> true);
+    }
+
     /** Returns the full names of the fields that are declared as children, with or without an effect. */
     public Set<String> childFields() {
         return fields(field -> Annotations.childKey(field) != null);

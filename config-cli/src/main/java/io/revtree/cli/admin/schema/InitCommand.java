@@ -124,7 +124,7 @@ public final class InitCommand extends StoreCommand {
         merging.addTo(builder);
         rules.addTo(builder);
         layers.addTo(builder);
-        secrets.addTo(builder);
+        secrets.addTo(builder, set);
         Schema schema = builder.build();
         declared.forEach(child -> child.checkEffect(schema));
         secrets.checkKeyOf(schema);

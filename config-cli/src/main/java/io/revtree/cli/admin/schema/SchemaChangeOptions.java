@@ -154,7 +154,7 @@ final class SchemaChangeOptions {
         merging.addTo(builder);
         rules.addTo(builder);
         layers.addTo(builder);
-        secrets.addTo(builder);
+        secrets.addTo(builder, set);
         Schema newer = builder.build();
         Set<String> known = new StoredFiles(stored.files()).childFields();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));

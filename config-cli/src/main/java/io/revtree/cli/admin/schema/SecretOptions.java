@@ -1,14 +1,17 @@
 package io.revtree.cli.admin.schema;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.cli.proto.SealWithFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.UsageFault;
+import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.service.text.Text;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -20,7 +23,7 @@ final class SecretOptions {
     @Option(
             names = "--secret",
             paramLabel = "FIELD",
-            description = "Seal the values of a field: pkg.Message.field, or 'marked' for all fields with debug_redact"
+            description = "Seal the values of a field: [pkg.]Message.field, or 'marked' for all fields with debug_redact"
                     + " or Envoy's sensitive. Needs a key and format version 2.")
     private List<String> secret = List.of();
 
@@ -51,14 +54,22 @@ final class SecretOptions {
         if (notSecret.contains(MARKED)) {
             throw new UsageFault("--no-secret takes single fields; write each as pkg.Message.field");
         }
-        if (!Collections.disjoint(secret, notSecret)) {
-            throw new UsageFault("--secret and --no-secret name the same field; give one of them");
-        }
+        checkDisjoint();
         key = sealWith == null ? null : SealWithFile.read(sealWith);
     }
 
-    /** Declares what the options say. */
-    void addTo(Schema.Builder schema) {
+    private void checkDisjoint() {
+        if (!Collections.disjoint(secret, notSecret)) {
+            throw new UsageFault("--secret and --no-secret name the same field; give one of them");
+        }
+    }
+
+    /** Declares what the options say about the fields of some files. */
+    void addTo(Schema.Builder schema, FileDescriptorSet files) {
+        Set<String> fields = new StoredFiles(files).fields();
+        secret = secret.stream().map(name -> fullName(name, fields)).toList();
+        notSecret = notSecret.stream().map(name -> fullName(name, fields)).toList();
+        checkDisjoint();
         if (secret.contains(MARKED)) {
             schema.markedSecrets();
         }
@@ -67,6 +78,25 @@ final class SecretOptions {
         if (key != null) {
             schema.sealWith(key.publicKey());
         }
+    }
+
+    /**
+     * Completes a name that lacks its package. A place as {@code infer} spells it is refused with the likely fields, since a mark holds
+     * wherever its message is used. The schema refuses any other unknown name.
+     */
+    private static String fullName(String name, Set<String> fields) {
+        boolean isPlace = name.startsWith("/");
+        if (fields.contains(name) || !(isPlace || name.contains("."))) {
+            return name;
+        }
+        String end = "." + (isPlace ? name.replaceFirst(".*[ .]", "") : name);
+        List<String> matches =
+                fields.stream().filter(field -> field.endsWith(end)).sorted().toList();
+        if (matches.size() > (isPlace ? 0 : 1)) {
+            throw new UsageFault(Text.plain(name) + (isPlace ? " is a place, not a field" : " fits several fields")
+                    + "; write one of: " + String.join(", ", matches));
+        }
+        return matches.isEmpty() ? name : matches.get(0);
     }
 
     /** Returns the keys in the file of {@code --seal-with} if they have the private part of a key; else null. */
