@@ -36,8 +36,19 @@ class AccessCommandTest {
                 {"adapters": [{"id": "olt-xgs"}], "devices": [{"id": "olt-01"}, {"id": "olt-02"}, {"id": "onu-01-00"}]}
                 """);
         revtree.run("import", network.toString()).succeeds();
-        issuers = revtree.file("issuers.yaml", blocks("yaml").get(1)).toString();
-        revtree.file("broken.yaml", blocks("yaml").get(2));
+        issuers = revtree.file("issuers.yaml", """
+                issuers:
+                  corp: {url: "https://login.example/realms/corp", audience: revtree, client: revtree-login}
+                  github: {url: "https://token.actions.githubusercontent.com", audience: "https://config.example"}
+                rules:
+                  - who: ["group:corp/bologna", "user:corp/carla"]
+                    write: &bologna ["/devices/olt-01/**"]
+                  - who:
+                      - issuer: github
+                        claims: {repository_id: "123", ref: refs/heads/main}
+                    write: *bologna
+                """).toString();
+        revtree.file("broken.yaml", blocks("yaml").get(1));
     }
 
     private static List<String> blocks(String language) throws IOException {
@@ -77,7 +88,7 @@ class AccessCommandTest {
 
     @Test
     void theChecksOfTheManualPrintWhatItShows() throws IOException {
-        assertThat(blocks("console").subList(1, 3)).allSatisfy(transcript -> replay(revtree, transcript));
+        assertThat(blocks("console").subList(0, 2)).allSatisfy(transcript -> replay(revtree, transcript));
     }
 
     @Test
@@ -156,6 +167,39 @@ class AccessCommandTest {
         assertThat(result.err()).contains("the caller may not read /devices/x on branch main");
         assertThat(result.code()).isEqualTo(1);
         check(EXAMPLE, "/devices/x/ports --who token:monitor --require read").succeeds();
+    }
+
+    @Test
+    void aRuleForEveryRepositoryOnGitHubIsNoted() {
+        Path file = revtree.file("github.yaml", """
+                issuers: {ci: {url: "https://token.actions.githubusercontent.com", audience: revtree}}
+                rules:
+                  - {who: [{issuer: ci, claims: {repository_id: "74"}}], read: /**}
+                  - {who: [{issuer: ci, claims: {ref: refs/heads/main}}], write: /**}
+                  - {who: ["user:ci/repo:corp/net:ref:refs/heads/main"], write: /**}
+                """);
+
+        CommandLineRun.Result result = revtree.run("access", "check", file.toString(), "--no-schema");
+
+        assertThat(result.err().lines())
+                .hasSize(2)
+                .allMatch(line -> line.matches(".*line [45] .*GitHub.*repository_id.*"));
+        assertThat(result.code()).isZero();
+    }
+
+    @Test
+    void aBranchThatOnlyAWildcardProtectsIsNoted() {
+        revtree.run("branch", "site-a").succeeds();
+        revtree.run("branch", "site-b").succeeds();
+        Path file = revtree.file("wildcard.yaml", """
+                rules: [{who: token:a, write: /**, branches: [site-b, "site-*"]}]
+                protect: [{branch: "*", paths: /**}]
+                """);
+
+        CommandLineRun.Result result = revtree.run("access", "check", file.toString());
+
+        assertThat(result.err().lines()).singleElement().asString().contains("line 2", "only by a wildcard: site-a;");
+        assertThat(result.code()).isZero();
     }
 
     @Test

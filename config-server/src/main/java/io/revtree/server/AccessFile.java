@@ -64,7 +64,7 @@ public final class AccessFile implements Supplier<AccessPolicy> {
         this.nanos = nanos;
         this.pause = pause;
         AccessText text = AccessText.read(path);
-        this.state = new State(RulesReader.read(path, text.decode(), new Patterns(root)), text, text, List.of(), 0);
+        this.state = new State(rulesOf(text), text, text, List.of(), 0);
         this.file = new ChangingFile<>(path, nanos, isNew -> {
             state = next(state);
             return state;
@@ -146,8 +146,7 @@ public final class AccessFile implements Supplier<AccessPolicy> {
                 }
             }
             // The same text keeps its meaning, although the schema may have renamed a field since.
-            AccessRules rules =
-                    text.isSame(last.good) ? last.rules : RulesReader.read(path, text.decode(), new Patterns(root));
+            AccessRules rules = text.isSame(last.good) ? last.rules : rulesOf(text);
             LOG.info("the access file {} was read again, and is in force", path);
             return new State(rules, text, text, List.of(), 0);
         } catch (BrokenAccessFileException e) {
@@ -155,6 +154,12 @@ public final class AccessFile implements Supplier<AccessPolicy> {
         } catch (ConfigException | StoreException e) {
             return broken(last, text, List.of(path + ": the schema cannot be read: " + e.getMessage()));
         }
+    }
+
+    private AccessRules rulesOf(AccessText text) throws BrokenAccessFileException {
+        AccessRules rules = RulesReader.read(path, text.decode(), new Patterns(root));
+        rules.warnings().forEach(warning -> LOG.warn("{}: {}", path, warning));
+        return rules;
     }
 
     private State broken(State last, @Nullable AccessText text, List<String> problems) {

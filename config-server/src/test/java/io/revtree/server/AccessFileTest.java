@@ -113,6 +113,18 @@ class AccessFileTest {
         assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(50));
     }
 
+    @Test
+    void aRuleForEveryRepositoryOnGitHubIsLoggedOnce() throws IOException {
+        write("""
+                issuers: {ci: {url: "https://token.actions.githubusercontent.com", audience: revtree}}
+                rules: [{who: [{issuer: ci, claims: {ref: refs/heads/main}}], write: /**}]
+                """);
+
+        passTime(open());
+
+        assertThat(log.toString(UTF_8)).containsOnlyOnce("line 2 can match a stranger's repository");
+    }
+
     private long errors() {
         return log.toString(UTF_8)
                 .lines()
@@ -295,7 +307,7 @@ class AccessFileTest {
                     .doesNotContain("ben");
         }
         String source = Files.readString(Path.of("src/test/java/io/revtree/server/AccessFileTest.java"));
-        assertThat(Files.readAllLines(Path.of("../docs/operations/access.md")))
+        assertThat(Files.readAllLines(Path.of("../docs/reference/access.md")))
                 .filteredOn(line -> line.startsWith("AccessPolicy policy"))
                 .singleElement()
                 .matches(source::contains);

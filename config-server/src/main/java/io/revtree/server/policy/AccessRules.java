@@ -21,6 +21,12 @@ public final class AccessRules implements ListedPolicy {
     /** The most entries of each cache, which begins again when it is full. */
     private static final int CACHED_MAX = 4_096;
 
+    /** The issuer from which every repository on GitHub gets tokens, for any audience. */
+    private static final String GITHUB = "https://token.actions.githubusercontent.com";
+
+    /** The claims of that issuer that no other owner can get. Names can pass to another owner. */
+    private static final Set<String> OWNER_CLAIMS = Set.of("repository_id", "repository_owner_id", "enterprise_id");
+
     private final List<Issuer> issuers;
     private final List<Rule> rules;
     private final List<Protect> protects;
@@ -76,6 +82,27 @@ public final class AccessRules implements ListedPolicy {
 
     public List<Protect> protects() {
         return protects;
+    }
+
+    /** Returns a sentence for each rule that strangers may be able to match. */
+    public List<String> warnings() {
+        List<String> github = issuers.stream()
+                .filter(issuer -> issuer.url().toString().equals(GITHUB))
+                .map(Issuer::name)
+                .toList();
+        return rules.stream()
+                .filter(rule -> rule.who.stream().anyMatch(who -> isOfAnyOwner(who, github)))
+                .map(rule -> "the rule in line " + rule.line
+                        + " can match a stranger's repository on GitHub; match the claim repository_id")
+                .toList();
+    }
+
+    private static boolean isOfAnyOwner(Who who, List<String> github) {
+        String issuer = who.issuer();
+        return issuer != null
+                && github.contains(issuer)
+                && !(who instanceof Who.Claims entry
+                        && entry.claims().keySet().stream().anyMatch(OWNER_CLAIMS::contains));
     }
 
     @Override

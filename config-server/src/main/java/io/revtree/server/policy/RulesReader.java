@@ -29,11 +29,13 @@ import org.jspecify.annotations.Nullable;
 /** Reader for the text of an access file. It finds all mistakes in one pass, unless the text is not YAML. */
 public final class RulesReader {
 
+    /** The keys of a rule that grant something. */
+    public static final List<String> RIGHTS =
+            List.of("read", "write", "propose", "reveal", "approve", "extend", "steer", "drive");
+
     private static final String RULE = "{who: [\"token:anna\"], read: [\"/**\"]}";
     private static final String PROTECTION = "{branch: main, paths: [\"/**\"], approvals: 1}";
     private static final String CLAIMS = "{issuer: github, claims: {repository_id: \"123\"}}";
-    private static final List<String> RIGHTS =
-            List.of("read", "write", "propose", "reveal", "approve", "extend", "steer", "drive");
     private static final List<String> RULE_KEYS = Stream.of(List.of("who"), RIGHTS, List.of("branches"))
             .flatMap(List::stream)
             .toList();

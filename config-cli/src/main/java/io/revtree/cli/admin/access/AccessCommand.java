@@ -23,6 +23,7 @@ import io.revtree.service.text.Text;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -49,9 +50,6 @@ import picocli.CommandLine.Parameters;
             "  revtree access check access.yaml /devices --who user:corp/ben --who group:corp/netops"
         })
 public final class AccessCommand extends ServiceCommand {
-
-    private static final List<String> RIGHTS =
-            List.of("read", "write", "propose", "reveal", "approve", "extend", "steer", "drive");
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The access file.")
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -112,6 +110,7 @@ public final class AccessCommand extends ServiceCommand {
             Patterns patterns = new Patterns(empty, schema, this::note);
             AccessRules rules = read(patterns);
             noteIdleProtections(rules, branches);
+            noteReplaceableBranches(rules, branches, branch);
             Access.trying(rules, patterns).warnings().forEach(each -> note(Text.plain(each)));
             if (path == null) {
                 report(rules, out);
@@ -159,8 +158,8 @@ public final class AccessCommand extends ServiceCommand {
         if (path == null && (required != null || namedBranch() != null)) {
             throw usage((required != null ? "--require" : "--branch") + " needs a path; add one after the file");
         }
-        if (required != null && !RIGHTS.contains(required)) {
-            throw usage("--require is one of " + String.join(", ", RIGHTS) + ", not " + required);
+        if (required != null && !RulesReader.RIGHTS.contains(required)) {
+            throw usage("--require is one of " + String.join(", ", RulesReader.RIGHTS) + ", not " + required);
         }
     }
 
@@ -171,7 +170,9 @@ public final class AccessCommand extends ServiceCommand {
 
     private AccessRules read(@Nullable Patterns patterns) {
         try {
-            return RulesReader.read(file, AccessText.read(file).decode(), patterns);
+            AccessRules rules = RulesReader.read(file, AccessText.read(file).decode(), patterns);
+            rules.warnings().forEach(this::note);
+            return rules;
         } catch (BrokenAccessFileException e) {
             e.problems().forEach(terminal()::errorLine);
             throw new CommandFault("the access file is broken; a server would refuse it", e);
@@ -184,6 +185,25 @@ public final class AccessCommand extends ServiceCommand {
             String name = each.protection().branch();
             if (!name.contains("*") && !branches.contains(name)) {
                 note(Text.plain("line " + each.line() + " protects the branch " + name + ", which does not exist"));
+            }
+        }
+    }
+
+    /** The writers of a branch that no rule or protection names in full may delete it, and create it with any content. */
+    private void noteReplaceableBranches(AccessRules rules, Set<String> branches, String served) {
+        Set<String> named = new HashSet<>(rules.namedBranches());
+        named.add(served);
+        rules.protections().forEach(each -> named.add(each.branch()));
+        for (Protect each : rules.protects()) {
+            List<String> replaceable = branches.stream()
+                    .filter(name -> each.protection().holdsOn(name) && !named.contains(name))
+                    .filter(name -> !name.startsWith("proposals/"))
+                    .sorted()
+                    .toList();
+            if (!replaceable.isEmpty()) {
+                note(Text.plain("line " + each.line() + " protects these branches only by a wildcard: "
+                        + String.join(", ", replaceable)
+                        + "; their writers can delete and create them without a review, so name each in a protection"));
             }
         }
     }
