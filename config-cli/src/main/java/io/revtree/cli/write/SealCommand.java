@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  revtree set /devices/olt-01 password=\"$(revtree seal /devices/olt-01 password)\"",
+            "  revtree set /hosts/h1 password=\"$(revtree seal /hosts/h1 password)\" --fail-on removes-secret",
             "  revtree seal /devices/olt-01 tls.private_key < key.pem"
         })
 public final class SealCommand extends ServiceCommand {
