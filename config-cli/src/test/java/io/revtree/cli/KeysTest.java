@@ -70,9 +70,10 @@ class KeysTest {
 
     @Test
     void theExamplesOfTheManualRotateAKeyAndReplaceALostOne() throws IOException {
-        revtree.initSmall();
+        initWithSecret();
 
-        assertThat(runBlock("revtree keygen inventory.key\n").get(3)).contains("n0t-public");
+        assertThat(runBlock("$ revtree rekey").get(0)).startsWith("main would go from the key");
+        assertThat(revealed("main")).contains("hunter2");
         Files.delete(Path.of(key));
         assertThat(runBlock("revtree keygen new.key\n").get(2)).contains(DEVICE, "snmp_community");
 
@@ -81,15 +82,18 @@ class KeysTest {
         done("rekey", "--dry-run", "--key-file", key);
     }
 
-    /** Runs the block of the manual that has a line, and returns the output of each command. Only a dry run may fail. */
+    /** Runs the block of the manual that begins with a text, and returns the output of each command. Only a dry run may fail. */
     private List<String> runBlock(String line) throws IOException {
         String block = Arrays.stream(
-                        Files.readString(Path.of("../docs/guides/keys.md")).split("```\n", -1))
+                        Files.readString(Path.of("../docs/guides/keys.md")).split("```\\w*\n", -1))
                 .filter(part -> part.startsWith(line))
                 .findFirst()
                 .orElseThrow();
         List<String> printed = new ArrayList<>();
-        for (String command : block.lines().toList()) {
+        for (String command : block.replace("$ ", "")
+                .lines()
+                .filter(each -> each.startsWith("revtree "))
+                .toList()) {
             String[] args = Arrays.stream(command.split(" (?=[^']*('[^']*')?$)", -1))
                     .skip(1)
                     .map(word -> word.endsWith(".key") ? folder.resolve(word).toString() : word)

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,8 +25,7 @@ class ProposalsManualTest {
 
     @Test
     void theExamplePrintsWhatTheManualShows(@TempDir Path folder) throws IOException {
-        String[] blocks =
-                Files.readString(Path.of("../docs/guides/proposals.md")).split("```(yaml)?\n", -1);
+        String shown = blocks("console");
         CommandLineRun revtree = new CommandLineRun(folder).initSmall();
         TokenFile file = new TokenFile(folder.resolve("tokens"));
         Map<String, String> tokens = Map.of("anna", file.add("anna", Role.WRITE), "ben", file.add("ben", Role.WRITE));
@@ -34,12 +35,11 @@ class ProposalsManualTest {
                 RevtreeServer server = TestServers.builder(root)
                         .port(0)
                         .tokens(file)
-                        .access(AccessFile.open(revtree.file("access.yaml", blocks[1]), root))
+                        .access(AccessFile.open(revtree.file("access.yaml", blocks("yaml")), root))
                         .start()) {
             revtree.with("REVTREE_STORE", "")
                     .with("REVTREE_SERVER", server.uri().toString());
-            List<String> commands = blocks[3]
-                    .lines()
+            List<String> commands = shown.lines()
                     .filter(line -> line.contains("$ revtree "))
                     .toList();
             StringBuilder transcript = new StringBuilder();
@@ -52,8 +52,17 @@ class ProposalsManualTest {
             }
 
             assertThat(commands).hasSize(5);
-            assertThat(withoutIdsAndTimes(transcript.toString())).isEqualTo(withoutIdsAndTimes(blocks[3]));
+            assertThat(withoutIdsAndTimes(transcript.toString())).isEqualTo(withoutIdsAndTimes(shown));
         }
+    }
+
+    /** Returns all blocks of a language, joined. */
+    private static String blocks(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/guides/proposals.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(joining());
     }
 
     private static String withoutIdsAndTimes(String text) {

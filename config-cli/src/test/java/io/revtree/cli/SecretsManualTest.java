@@ -21,8 +21,7 @@ class SecretsManualTest {
             package lab;
             import "revtree/options.proto";
             message Lab {
-              repeated Switch switches = 1 [(revtree.child_node) = {key: "name"}];
-              repeated Switch devices = 2 [(revtree.child_node) = {key: "name"}];
+              repeated Switch devices = 1 [(revtree.child_node) = {key: "name"}];
             }
             message Switch {
               string name = 1;
@@ -49,26 +48,19 @@ class SecretsManualTest {
                         "--schema",
                         revtree.file("lab.proto", PROTO).toString())
                 .commit();
-        run("revtree add /switches name=s1");
         run("revtree add /devices name=olt-01");
     }
 
     @Test
-    void theFirstExampleSealsAndReveals() throws IOException {
-        List<String> printed = runSection("# Secrets");
-
-        assertThat(printed).hasSize(5);
-        assertThat(printed.get(3)).contains("\"password\": \"revtree:sealed:").doesNotContain("correct-horse");
-        assertThat(printed.get(4)).contains("\"password\": \"correct-horse\"");
-    }
-
-    @Test
     void aValueFromStdinIsSealedAndRevealed() throws IOException {
-        run("revtree keygen tree.key");
-        run("revtree schema --secret lab.Switch.password --secret lab.Switch.private_key --seal-with tree.key");
+        assertThat(runSection("## Marking a field").get(1)).contains("lab.Switch.password = 2: secret is on; was off");
+        run("revtree schema --secret Switch.private_key");
 
-        assertThat(runSection("## Files in Git")).hasSize(3).noneMatch(printed -> printed.contains(STDIN));
-        assertThat(runSection("## Revealing")).hasSize(2).allMatch(printed -> printed.contains(STDIN));
+        assertThat(runSection("## Setting a secret")).singleElement().asString().doesNotContain(STDIN);
+        assertThat(runSection("## Files in Git")).singleElement().asString().doesNotContain(STDIN);
+        List<String> read = runSection("## Revealing");
+        assertThat(read.get(0)).startsWith("revtree:sealed:");
+        assertThat(read.get(1)).isEqualTo(STDIN + "\n");
     }
 
     /** Runs the commands between a heading and the next one, and returns the output of each. */
@@ -77,6 +69,7 @@ class SecretsManualTest {
                 .dropWhile(line -> !line.equals(heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
+                .map(line -> line.replaceFirst("^\\$ ", ""))
                 .filter(line -> line.startsWith("revtree ") || line.startsWith("text="))
                 .map(this::run)
                 .toList();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The review across teams of docs/guides/proposals.md in the shell, also beside releases 0.4 and 0.5. */
+/** The review across teams of docs/reference/proposals.md in the shell, also beside releases 0.4 and 0.5. */
 @Tag("ci")
 class TeamReviewTest {
     /** An access file from before the teams were told apart. */
@@ -43,8 +43,8 @@ class TeamReviewTest {
             """;
 
     private final Path folder;
-    private final String manual = Files.readString(Path.of("../docs/guides/proposals.md"));
-    private final String access = manual.split("```yaml\n", -1)[2].split("```", -1)[0];
+    private final String manual = Files.readString(Path.of("../docs/reference/proposals.md"));
+    private final String access = manual.split("```yaml\n", -1)[1].split("```", -1)[0];
     private final Map<String, String> tokens = new HashMap<>();
     private final KvStore store;
     private final ConfigRoot root;

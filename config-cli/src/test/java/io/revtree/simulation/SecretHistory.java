@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The resealings of a run: the commits that have given a secret another text for the same plain value. They tell whether a difference is
- * within one of the limits in docs/guides/keys.md.
+ * within one of the limits in docs/reference/secrets.md.
  */
 final class SecretHistory {
     private record Head(String commit, Values stored, Values plain, boolean hasMarkedPin) {}

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of the library in docs/guides/secrets.md. */
+/** The example of the library in docs/reference/secrets.md. */
 class ManualTest {
 
     @Test
@@ -42,7 +42,7 @@ class ManualTest {
 
         assertThat(sealed).startsWith(SealedText.PREFIX);
         assertThat(plain).isEqualTo("correct-horse");
-        String example = Files.readString(Path.of("../docs/guides/secrets.md"))
+        String example = Files.readString(Path.of("../docs/reference/secrets.md"))
                 .split("## Library", -1)[1]
                 .split("```(java)?", -1)[1];
         assertThat(Files.readString(Path.of("src/test/java/io/revtree/sealing/ManualTest.java")))

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The only ways in which the answers of two trees with the same readable part may differ. Those that depend on hidden data are the
- * exceptions in {@code docs/operations/access.md}; add none here without adding it there. {@link Twin} numbers the ids of commits.
+ * exceptions in {@code docs/reference/access.md}; add none here without adding it there. {@link Twin} numbers the ids of commits.
  */
 final class AllowedDifferences {
 

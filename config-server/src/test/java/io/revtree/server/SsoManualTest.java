@@ -125,7 +125,7 @@ class SsoManualTest {
                                         issuer.url().toString()),
                         issuer)) {
             assertThat(statuses(network, issuer.token("anna", "/netops"))).containsExactly(200, 200);
-            assertThat(statuses(network, issuer.token("ben", "/guests"))).containsExactly(403, 403);
+            assertThat(statuses(network, issuer.token("carl", "/guests"))).containsExactly(403, 403);
         }
     }
 
