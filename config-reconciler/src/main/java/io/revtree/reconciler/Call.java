@@ -221,7 +221,7 @@ final class Call {
         if (observing == null || !isObservation()) {
             return edit -> edit.calls().succeeded(assignment);
         }
-        String text = drift == null ? null : errors.of(drift);
+        String text = drift == null ? null : errors.ofDrift(drift);
         if (text != null) {
             LOG.warn("Reconciler {}: {} has drifted: {}", reconciler, path(), oneLine(text));
         }

@@ -15,7 +15,7 @@ public interface DriftCheck<M extends Message> {
      * Compares a device with its target.
      *
      * @param target an applied target
-     * @return a description of the difference; null if there is none
+     * @return a description of the difference; null if there is none. A description that quotes a secret is left out
      * @throws Exception if the device cannot be asked; this is logged, and changes nothing
      */
     @Nullable

@@ -118,6 +118,21 @@ class SecretsTest extends Campuses {
     }
 
     @Test
+    void driftThatQuotesASecretDoesNotShowTheEarlierOne() {
+        createWith(marked());
+        ConfigRoot root = keyHolder();
+        DriftCheck<Switch> diff = target -> name(target).equals("s0")
+                ? "< password swordfish\n---\n> password " + target.wanted().getPassword()
+                : "< vlan 7";
+        start(push(root).observe(Duration.ofMillis(5), Reconciler.OnDrift.REPORT, diff), target -> {});
+
+        assertThat(awaitState(root, "s0", State.DRIFTED).error())
+                .doesNotContain("swordfish")
+                .contains("left out");
+        assertThat(awaitState(root, "s1", State.DRIFTED).error()).isEqualTo("< vlan 7");
+    }
+
+    @Test
     void withoutTheKeyOnlyTargetsWithSecretsFailAndThatWithoutACall() {
         createWith(marked());
         ConfigRoot root = closing(ConfigRoot.load(store, Campus.getDefaultInstance()));

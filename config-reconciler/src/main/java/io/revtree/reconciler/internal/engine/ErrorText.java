@@ -55,6 +55,16 @@ public final class ErrorText {
         return text.isEmpty() ? "no message" : ByteString.copyFromUtf8(text).toStringUtf8();
     }
 
+    /**
+     * Returns the description of a drift, unless it quotes a secret. Such a text compares the secret with the device's own value, which may be
+     * an earlier secret that this call does not know.
+     */
+    public String ofDrift(String raw) {
+        return SecretSearch.find(secrets, ends(raw, SEARCHED_CHARS_MAX)).isEmpty()
+                ? of(raw)
+                : "the device differs from the tree; the output is left out, since it quotes a secret and may show an earlier one too";
+    }
+
     /** Programs tell the reason at the beginning or at the end. */
     private static String ends(String text, int charsMax) {
         return text.length() <= charsMax
