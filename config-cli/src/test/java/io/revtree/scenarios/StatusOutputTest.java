@@ -46,6 +46,13 @@ class StatusOutputTest {
     }
 
     @Test
+    void aPatternWithoutTargetsIsPointedOut() {
+        stage.reconcile("push", "/services/typo", "", DB);
+
+        assertThat(shell.run("status").out()).contains("0 of 0 applied", "NO TARGETS");
+    }
+
+    @Test
     void theControlCharactersOfADeviceDoNotReachTheTerminal() {
         stage.reconcile("push", SERVICES, "\u001b[2Jone\r\ntwo\u0007\u009b\n\nthree\rfour\nfive\nsix", DB);
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.CapturedLog;
 import io.revtree.ConfigRoot;
+import io.revtree.campus.Switch;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,24 @@ class StoredOptionsTest extends Campuses {
                     start(root).close();
                 }))
                 .doesNotContain("still sent");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/sites/typo/switches/*, /sites/typo",
+        "/sites/*/switches/typo, /sites/*/switches/typo",
+        "/sites/a/switches/*,",
+        "/sites/*/switches/*,"
+    })
+    void aStartNamesAKeyOfThePatternThatMatchesNoNode(String pattern, @Nullable String missing) {
+        ConfigRoot root = create(1);
+        root.remove(path("s0"));
+
+        String log = logOf(
+                () -> Reconciler.builder(root, "push", pattern, Switch.class).registerForAgents(List.of(), false));
+
+        assertThat(log).contains(missing == null ? "" : "no node matches " + missing + ",");
+        assertThat(log.contains("no node matches")).isEqualTo(missing != null);
     }
 
     @ParameterizedTest

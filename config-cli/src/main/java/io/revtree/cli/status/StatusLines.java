@@ -99,6 +99,9 @@ record StatusLines(
             out.line("  follows " + status.pattern() + " on " + status.branch()
                     + (status.notFetched() == null ? "" : ", for agents"));
         }
+        if (status.targets() == 0 && status.problem() == null) {
+            out.line("  NO TARGETS: no node that you can read matches this pattern");
+        }
         if (status.options() != null) {
             out.line("  stored options: " + Text.plain(status.options()));
         }

@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The pattern of a reconciler's targets. Children of a container without keys are never targets: a position identifies no device. */
 public record TargetPattern(PathPattern pattern) {
@@ -56,6 +57,29 @@ public record TargetPattern(PathPattern pattern) {
             }
             type = field.type();
         }
+    }
+
+    /**
+     * Returns the pattern up to its last literal key if that matches no node, as after a typing error; otherwise null. The pattern must have
+     * passed {@link #check}.
+     */
+    public @Nullable String unmatchedKey(Tree tree) {
+        List<String> segments = pattern.segments();
+        NodeType type = tree.context().rootType();
+        int end = 0;
+        for (int at = 0; at < segments.size(); ) {
+            ChildField field = type.child(segments.get(at));
+            if (field == null) {
+                break; // a wildcard
+            }
+            at += field.isContainer() ? 2 : 1;
+            if (field.isContainer() && !segments.get(at - 1).equals(PathPattern.ONE)) {
+                end = at;
+            }
+            type = field.type();
+        }
+        String upToKey = "/" + String.join("/", segments.subList(0, end));
+        return end == 0 || tree.find(PathPattern.parse(upToKey), null).findAny().isPresent() ? null : upToKey;
     }
 
     /** Checks that a program's pattern has the stored names of its fields. Otherwise it would match nothing, and all would seem applied. */

@@ -104,6 +104,7 @@ public final class Ledgers {
                 ledger(name, new LedgerSubject(targets.toString(), branch, agents == null ? 0 : agentsSince(name)));
         LedgerRegistration.check(options, targets, ledger.stateOf(head));
         ledger.start(options, agents);
+        StartAdvice.logUnmatchedKey(name, targets, tree);
         return ledger;
     }
 

@@ -1,13 +1,16 @@
 package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The advice to a command line that relies on stored options which are not there, as after a forget, a restore or a mistyped name. */
+/** The advice to a start that relies on stored options or nodes which are not there, as after a forget, a restore or a typing error. */
 final class StartAdvice {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
@@ -31,6 +34,24 @@ final class StartAdvice {
                             name,
                             other,
                             name));
+        }
+    }
+
+    /** Warns of a mistyped key in the pattern, with which every commit would count as arrived. The node may also be added later. */
+    static void logUnmatchedKey(String name, TargetPattern targets, Tree tree) {
+        String unmatched;
+        try {
+            unmatched = targets.unmatchedKey(tree);
+        } catch (CorruptObjectException e) {
+            return; // damage fails only the targets that need it, and the status reports it
+        }
+        if (unmatched != null) {
+            LOG.warn(
+                    "Reconciler {}: no node matches {}, so it has NO TARGETS; if a key is mistyped, stop it, run"
+                            + " revtree reconcile --forget {}, and start it with the right pattern",
+                    name,
+                    unmatched,
+                    name);
         }
     }
 
