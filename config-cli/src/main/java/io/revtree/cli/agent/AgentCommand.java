@@ -144,6 +144,9 @@ public final class AgentCommand extends Subcommand {
                         : outFile.toAbsolutePath().normalize().toString();
                 // The home of a container is new at each start.
                 last.keepIn(state, hashed(outPath).toString(), terminal().variable("STATE_DIRECTORY") != null);
+                if (journal == null) {
+                    warnOfLeftJournal(state);
+                }
             }
             if (file != null) {
                 last.keepBeside(file);
@@ -164,6 +167,15 @@ public final class AgentCommand extends Subcommand {
                     end);
         } catch (IOException e) {
             throw unusable(e);
+        }
+    }
+
+    /** The files stay, since the option may be missing by mistake, and they are the only way back. */
+    private void warnOfLeftJournal(Path state) {
+        List<String> left = CallJournal.filesIn(state);
+        if (!left.isEmpty()) {
+            log("an earlier start had --fall-back, whose state goes out of date and may have secrets in plain text;"
+                    + " give that option again, or delete " + String.join(" ", left));
         }
     }
 

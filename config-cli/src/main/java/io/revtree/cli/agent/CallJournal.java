@@ -6,6 +6,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,10 @@ final class CallJournal implements AutoCloseable {
      */
     record Progress(JsonObject report, Instant deadline, boolean isFallingBack) {}
 
+    private static final String ACKNOWLEDGED = "acknowledged.json";
+    private static final String OPEN = "open.json";
+    private static final String PROGRESS = "progress.json";
+
     private final Path acknowledged;
     private final Path open;
     private final Path progress;
@@ -32,10 +38,19 @@ final class CallJournal implements AutoCloseable {
 
     CallJournal(Path folder) throws IOException {
         Files.createDirectories(folder);
-        acknowledged = folder.resolve("acknowledged.json");
-        open = folder.resolve("open.json");
-        progress = folder.resolve("progress.json");
+        acknowledged = folder.resolve(ACKNOWLEDGED);
+        open = folder.resolve(OPEN);
+        progress = folder.resolve(PROGRESS);
         lock = DurableFiles.lock(acknowledged);
+    }
+
+    /** Returns the files of a journal that exist in a folder. */
+    static List<String> filesIn(Path folder) {
+        return Stream.of(ACKNOWLEDGED, OPEN, PROGRESS)
+                .map(folder::resolve)
+                .filter(Files::exists)
+                .map(Path::toString)
+                .toList();
     }
 
     boolean hasAcknowledged() {
