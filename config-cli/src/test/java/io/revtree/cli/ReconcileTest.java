@@ -59,8 +59,7 @@ class ReconcileTest extends ReconciledLab {
     @Tag("ci")
     void theScriptOfTheManualWritesNeitherZeroNorARoundedNumber(String form) throws IOException {
         assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
-        String manual = Files.readString(Path.of("../docs/guides/drivers.md")).split("## Scripts", 2)[1];
-        program("manual.sh", manual.split("```(sh)?\n", 3)[1]);
+        program("manual.sh", scriptOfTheManual());
         assertThat(cli.run(
                                 "migrate",
                                 "--schema",
@@ -99,6 +98,12 @@ class ReconcileTest extends ReconciledLab {
             push.await(() -> get(port, "/readyz").contains(" 503 "));
             assertThat(get(port, "/healthz")).contains(" 200 ");
         }
+    }
+
+    private static String scriptOfTheManual() throws IOException {
+        return Files.readString(Path.of("../docs/guides/drivers.md"))
+                .split("```sh\n", 2)[1]
+                .split("```", 2)[0];
     }
 
     private static String get(String port, String path) {
@@ -158,8 +163,7 @@ class ReconcileTest extends ReconciledLab {
     @Tag("ci")
     void theScriptOfTheManualWorksBesideAServerOnRocksDb() throws IOException {
         assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
-        String manual = Files.readString(Path.of("../docs/guides/drivers.md")).split("## Scripts", 2)[1];
-        String script = program("push.sh", manual.split("```(sh)?\n", 3)[1]);
+        String script = program("push.sh", scriptOfTheManual());
         String shown = Files.readAllLines(Path.of("../docs/guides/reconcilers.md")).stream()
                 .filter(line -> line.contains("--store 'http"))
                 .findFirst()
@@ -204,7 +208,7 @@ class ReconcileTest extends ReconciledLab {
                             "--token-file",
                             cli.file("token", token).toString())
                     .isNote(
-                            "push is forgotten; a reconciler with this name calls every target again. It was: revtree reconcile push '/switches/*' --refs -- COMMAND");
+                            "push is forgotten; a reconciler with this name calls every target again. It was: revtree reconcile push '/switches/*' --refs --waves 1,10%,100% --soak 0s --tolerate 0 --wave-timeout 10m -- COMMAND");
             assertThat(root.reconcilers().list()).isEmpty();
         }
     }
@@ -327,7 +331,7 @@ class ReconcileTest extends ReconciledLab {
     void theTrialOfTheManualRecordsInputsThatItsScriptAccepts() throws Exception {
         assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
         String manual = Files.readString(Path.of("../docs/guides/drivers.md"));
-        program("push.sh", manual.split("## Scripts", 2)[1].split("```(sh)?\n", 3)[1]);
+        program("push.sh", scriptOfTheManual());
         String[] blocks = manual.split("## Trying a driver", 2)[1].split("```\n", 5);
         List<String[]> commands = blocks[1]
                 .replace("\"$REVTREE_STORE\"", "memory:" + folder.getFileName())

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One instance of a reconciler, which calls a {@link Driver} for each target until its device has the newest state. Any number of
- * processes may start an instance with the same name; the one that holds the lease works. docs/guides/reconcilers.md has the rules.
+ * processes may start an instance with the same name; the one that holds the lease works. docs/reference/reconcilers.md has the rules.
  * Thread-safe.
  *
  * <pre>{@code
@@ -266,7 +266,7 @@ public final class Reconciler implements AutoCloseable {
 
         /**
          * Names the field by which the driver finds a device. The removal of a target whose value another target has is then a
-         * {@linkplain Target#movedTo move}; see docs/guides/drivers.md. The start stores it, and an instance without it follows the stored one.
+         * {@linkplain Target#movedTo move}; see docs/reference/drivers.md. The start stores it, and an instance without it follows the stored one.
          *
          * @param field the {@linkplain io.revtree.FieldPath path} of a number, a text or an enum value within a target; {@code none} removes it
          * @return this builder

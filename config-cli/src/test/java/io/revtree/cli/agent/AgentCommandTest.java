@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisabledOnOs(OS.WINDOWS)
 class AgentCommandTest {
     private static final String GUIDE = "guides/agents.md";
+    private static final String REFERENCE = "reference/agents.md";
     private static final String PROTO = """
             syntax = "proto3";
             import "revtree/options.proto";
@@ -99,9 +100,10 @@ class AgentCommandTest {
         store.close();
     }
 
-    /** Returns the code block of the guide that begins with a text. */
+    /** Returns the code block of the guide or the reference that begins with a text. */
     private static String shown(String beginning) throws IOException {
-        return Stream.of(Files.readString(Path.of("../docs", GUIDE)).split("```\\w*\n", -1))
+        String pages = Files.readString(Path.of("../docs", GUIDE)) + Files.readString(Path.of("../docs", REFERENCE));
+        return Stream.of(pages.split("```\\w*\n", -1))
                 .filter(block -> block.startsWith(beginning))
                 .findFirst()
                 .orElseThrow();
@@ -153,6 +155,16 @@ class AgentCommandTest {
                 () -> step.run(cli, identity()).toString());
     }
 
+    /** Waits until the status has the lines of the guide's block that begins with a text. */
+    private void awaitShownPart(String beginning) throws IOException {
+        String shown = withoutTimes(shown(beginning));
+        RunningCommand.await(() -> withoutTimes(status()).contains(shown), this::status);
+    }
+
+    private static String withoutTimes(String text) {
+        return text.replaceAll("last seen .*", "");
+    }
+
     @Test
     @Tag("ci")
     void theCasesOfTheGuideShowTheirStatus() throws IOException {
@@ -164,9 +176,9 @@ class AgentCommandTest {
         program("if grep -q 900 shop.yaml; then echo 'shop: at most 64 workers'; exit 65; fi");
 
         try (RunningCommand agent = startAgentOfTheGuide()) {
-            awaitShownStatus("# Agents");
+            awaitShownStatus("## Start the agent");
             succeed("set /hosts/h1 workers=900");
-            awaitShownStatus("### A rejected file");
+            awaitShownPart("  HALT");
             agent.awaitPrinted("the old file is restored, and the program has run with it");
             succeed("set /hosts/h1 workers=8");
             agent.await(() -> status().contains("1 of 2 applied"));
@@ -174,7 +186,7 @@ class AgentCommandTest {
         cli.file("shop.yaml", "workers: 16");
         try (RunningCommand agent = startAgentOfTheGuide()) {
             agent.awaitPrinted("has started");
-            awaitShownStatus("## Drift");
+            awaitShownPart("  /hosts/h1: drifted");
         }
     }
 
@@ -322,6 +334,21 @@ class AgentCommandTest {
 
         assertThat(JsonParser.parseString(Files.readString(folder.resolve("h1.json"))))
                 .isEqualTo(JsonParser.parseString(cli.run("get", "/hosts/h1").out()));
+    }
+
+    @Test
+    void anAgentThatNoLongerFallsBackNamesTheStateThatIsLeft() {
+        succeed("reconcile web /hosts/* --agents");
+        cli.with("STATE_DIRECTORY", folder.toString());
+        try (RunningCommand agent = cli.start(words("agent web /hosts/h1 @h1 --fall-back 5m -- true"))) {
+            agent.awaitPrinted("/hosts/h1: applied");
+            assertThat(agent.printed()).doesNotContain("acknowledged.json");
+        }
+
+        try (RunningCommand agent = cli.start(words("agent web /hosts/h1 @h1 -- true"))) {
+            agent.awaitPrinted("has started");
+            assertThat(agent.printed()).contains("plain text", "acknowledged.json");
+        }
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON object that a program gets for one call. docs/guides/drivers.md lists its members. Thread-safe.
+ * The JSON object that a program gets for one call. docs/reference/drivers.md lists its members. Thread-safe.
  *
  * @param shared the nodes and containers that every call reads
  * @param isContainer tells which of these are containers
