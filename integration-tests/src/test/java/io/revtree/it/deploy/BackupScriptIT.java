@@ -28,7 +28,11 @@ class BackupScriptIT {
     BackupScriptIT(@TempDir Path folder) throws IOException {
         programs = folder;
         backups = Files.createDirectory(folder.resolve("my backups"));
-        Path revtree = Files.writeString(folder.resolve("revtree"), "#!/bin/sh\nmkdir \"$2\" && exit ${CODE:-0}");
+        Path revtree = Files.writeString(folder.resolve("revtree"), """
+                #!/bin/sh
+                [ "$1" = verify ] && exit ${VERIFY_CODE:-0}
+                mkdir "$2" && exit ${CODE:-0}
+                """);
         assertThat(revtree.toFile().setExecutable(true)).isTrue();
         create(OLDEST, OLD);
     }
@@ -49,6 +53,13 @@ class BackupScriptIT {
         assertThat(run("./backup \"$B\" 1")).isZero();
 
         assertThat(names()).hasSize(1).doesNotContain(OLDEST, OLD, "2999-01-01T000000Z");
+    }
+
+    @Test
+    void theBackupsOfAnotherTreeStayAndTheRunFails() throws Exception {
+        assertThat(run("VERIFY_CODE=1 ./backup \"$B\" 1")).isOne();
+
+        assertThat(names()).hasSize(3).contains(OLDEST, OLD);
     }
 
     @ParameterizedTest
