@@ -126,6 +126,23 @@ class AccessCommandTest {
     }
 
     @Test
+    void onlyAServerForOtherMachinesWarnsThatItHasNoFile() {
+        assertThat(startOfServer("--behind-proxy", "--gc"))
+                .startsWith("http://")
+                .contains("every write token can change");
+        assertThat(startOfServer("--behind-proxy", "--access=" + EXAMPLE)).doesNotContain("every write token");
+        assertThat(startOfServer("--strict", "--gc")).doesNotContain("every write token");
+    }
+
+    private String startOfServer(String option, String other) {
+        try (RunningCommand server =
+                revtree.start("serve", "--listen=0", "--tokens=" + folder.resolve("tokens"), option, other)) {
+            server.awaitPrinted("Ctrl-C");
+            return server.printed();
+        }
+    }
+
+    @Test
     void aBrokenFileOrAServerWithoutLoginsStopsTheStart() {
         String tokens = folder.resolve("tokens").toString();
         String broken = folder.resolve("broken.yaml").toString();

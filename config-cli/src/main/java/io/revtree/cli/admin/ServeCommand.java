@@ -237,6 +237,11 @@ public final class ServeCommand extends StoreCommand {
             if (!terminal().canAsk()) {
                 askOrWarn(schedule.warning());
             }
+            if (server.isOpenToOthers() && access == null && !noLogin) {
+                terminal()
+                        .errorLineIfOpen("revtree: warning: without an access file, every token can read the whole tree,"
+                                + " and every write token can change all of it; limit them with --access FILE");
+            }
             terminal()
                     .errorLineIfOpen("revtree: "
                             + (server.isOpenToOthers()
