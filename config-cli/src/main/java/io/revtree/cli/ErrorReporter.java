@@ -68,7 +68,7 @@ final class ErrorReporter {
             String command = usage.getCommandLine().getCommandSpec().qualifiedName();
             return usage(usage, message) + " (see: " + command + " --help)";
         }
-        if (fault instanceof NoTreeException) {
+        if (fault instanceof NoTreeException && message.endsWith("create the tree")) {
             return message + " with revtree init";
         }
         if (fault instanceof OutOfMemoryError) {

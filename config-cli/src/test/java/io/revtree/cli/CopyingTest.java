@@ -7,6 +7,9 @@ import io.revtree.cli.command.StoreUrls;
 import io.revtree.internal.bridge.StoredRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -95,8 +98,45 @@ class CopyingTest {
         Path backup = folder.resolve("backup");
         new CommandLineRun(folder)
                 .run("backup", backup.toString(), "--store", "memory:")
-                .fails(1, "holds no tree; check its URL, or create the tree with revtree init");
+                .fails(1, "holds no tree; check its URL");
         assertThat(backup).doesNotExist();
+    }
+
+    @Test
+    void aBackupThatHasLostFilesIsCalledDamaged() throws IOException {
+        CommandLineRun cli = new CommandLineRun(folder).initSmall();
+        Path backup = folder.resolve("backup");
+        cli.run("backup", backup.toString()).succeeds();
+        try (DirectoryStream<Path> tables = Files.newDirectoryStream(backup, "*.sst")) {
+            for (Path table : tables) {
+                Files.delete(table);
+            }
+        }
+
+        String url = "rocksdb:" + backup;
+        for (CommandLineRun.Result result : List.of(
+                cli.run("verify", "--store", url),
+                cli.run("verify", "--repair-from", url),
+                cli.run("copy", "--from", url, "--to", target()))) {
+            result.fails(1, "holds no tree", "damaged or unfinished");
+            assertThat(result.err()).doesNotContain("revtree init");
+        }
+    }
+
+    @Test
+    void aBackupOfSecretsSaysThatItLacksThePrivateKey() {
+        CommandLineRun cli = new CommandLineRun(folder).initSmall();
+        String key = folder.resolve("inventory.key").toString();
+        cli.run("keygen", key);
+        assertThat(cli.run("schema", "--secret", "access.Adapter.vendor", "--seal-with", key)
+                        .code())
+                .isZero();
+
+        CommandLineRun.Result result =
+                cli.run("backup", folder.resolve("backup").toString());
+
+        assertThat(result.code()).isZero();
+        assertThat(result.err()).contains("does not contain the private key");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.revtree.cli.admin;
 
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.CopyProgress;
 import io.revtree.cli.command.StoreAddress;
@@ -69,7 +70,9 @@ public final class CopyCommand extends Subcommand {
                     + Text.count(copied.bytes(), "byte", "bytes")
                     + (copied.found() == 0 ? "" : ", in addition to those of an interrupted copy"));
             out.flush();
-            if (!isBackup) {
+            if (isBackup) {
+                noteSecrets(target, terminal);
+            } else {
                 noteWriters(source, target, terminal);
             }
             noteReconcilers(target, isBackup, terminal);
@@ -92,12 +95,33 @@ public final class CopyCommand extends Subcommand {
                                         + " got meanwhile; to move the tree, stop its writers, and copy it again to an empty store"));
     }
 
+    private static void noteSecrets(KvStore backup, Terminal terminal) {
+        boolean hasSecrets;
+        try (ConfigRoot root = load(backup)) {
+            hasSecrets = root.head().schema().sealingKey() != null;
+        } catch (ConfigException e) {
+            return; // The backup is complete, even if this release cannot open its schema.
+        }
+        if (hasSecrets) {
+            terminal.errorLine("revtree: the backup does not contain the private key, without which its secrets cannot"
+                    + " be revealed; save the key file in another place");
+        }
+    }
+
+    /** Opens a copy on its main branch, or on another if it has none. */
+    private static ConfigRoot load(KvStore copy) {
+        List<String> branches = StoredRefs.branches(copy).toList();
+        boolean usesMain = branches.isEmpty() || branches.contains(StoreAddress.MAIN);
+        return ConfigRoot.builder(copy)
+                .branch(usesMain ? StoreAddress.MAIN : branches.get(0))
+                .load();
+    }
+
     private static void noteUnconfirmed(KvStore copy, Terminal terminal) {
         if (StoredRefs.tags(copy).noneMatch(tag -> tag.startsWith(StoredRefs.UNCONFIRMED))) {
             return;
         }
-        String branch = StoredRefs.branches(copy).findFirst().orElse(StoreAddress.MAIN);
-        try (ConfigRoot root = ConfigRoot.builder(copy).branch(branch).load()) {
+        try (ConfigRoot root = load(copy)) {
             UnconfirmedNotes.of(new RootService(root, false)).forEach(note -> terminal.errorLine("revtree: " + note));
         }
     }

@@ -86,21 +86,34 @@ public final class MetaRef {
                 + " by an older release may have set the version back. Run revtree upgrade to mend it");
     }
 
+    /** Returns the exception for a store without a tree, where a new tree may be what the caller wants. */
+    static NoTreeException missingIn(KvStore store) {
+        return missing(store, "the store", ", or create the tree");
+    }
+
     /**
-     * Returns the exception for a store without a tree.
+     * Returns the exception for a store that should have a tree, as for a verification or a copy. A copy writes
+     * {@code meta} last, so a backup that was cut short looks like this. A new tree would only hide the loss.
      *
      * @param role what the message calls the store
      */
-    public static NoTreeException missingIn(KvStore store, String role) {
+    public static NoTreeException lostIn(KvStore store, String role) {
+        return missing(
+                store,
+                role,
+                ". If that is right, the tree is lost, or it is a damaged or unfinished copy; use an intact backup");
+    }
+
+    private static NoTreeException missing(KvStore store, String role, String remedy) {
         String details = store.describeMissingTree();
-        return new NoTreeException(role + " holds no tree" + (details.isEmpty() ? "" : " (" + details + ")")
-                + "; check its URL, or create the tree");
+        return new NoTreeException(
+                role + " holds no tree" + (details.isEmpty() ? "" : " (" + details + ")") + "; check its URL" + remedy);
     }
 
     private byte[] value() {
         byte[] value = store.readRef(StoreMeta.REF);
         if (value == null) {
-            throw missingIn(store, "the store");
+            throw lostIn(store, "the store");
         }
         return value;
     }

@@ -131,7 +131,7 @@ public final class TreeCopier {
     public CopyProgress run() {
         byte[] meta = from.readRef(StoreMeta.REF);
         if (meta == null) {
-            throw MetaRef.missingIn(from, "the store to copy from");
+            throw MetaRef.lostIn(from, "the store to copy from");
         }
         StoreMeta source = StoreMeta.parse(new MetaRef(from).checked(meta));
         checkNoTree();

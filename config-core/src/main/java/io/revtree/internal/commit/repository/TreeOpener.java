@@ -105,7 +105,7 @@ public final class TreeOpener {
     public Repository load(@Nullable TreeSchema schema) {
         byte[] value = store.readRef(StoreMeta.REF);
         if (value == null) {
-            throw MetaRef.missingIn(store, "the store");
+            throw MetaRef.missingIn(store);
         }
         return repository(existing(value), schema);
     }

@@ -137,7 +137,7 @@ public final class Verifier {
         byte[] own = store.readRef(StoreMeta.REF);
         byte[] other = good.readRef(StoreMeta.REF);
         if (other == null) {
-            throw MetaRef.missingIn(good, "the store to repair from");
+            throw MetaRef.lostIn(good, "the store to repair from");
         }
         String otherId = StoreMeta.parse(other).storeId();
         if (own != null) {
@@ -205,7 +205,7 @@ public final class Verifier {
         if (value == null && refs.keySet().stream().noneMatch(name -> name.startsWith(HeadRef.PREFIX))) {
             byte[] repaired = repairer == null ? null : repairRef(StoreMeta.REF, null);
             if (repaired == null) {
-                throw MetaRef.missingIn(store, "the store");
+                throw MetaRef.lostIn(store, "the store");
             }
             value = repaired;
         }
