@@ -682,7 +682,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     /**
      * Drops old commits according to a retention policy. Kept commits keep their ids and their whole trees, and
      * branches that could be merged before can still be merged. Dropped commits can be read by their ids until the
-     * retention's grace is over; the next {@link #collectGarbage} after that deletes them. docs/operations/cleaning.md has the
+     * retention's grace is over; the next {@link #collectGarbage} after that deletes them. docs/reference/maintenance.md has the
      * rules.
      *
      * <p>A log skips the dropped commits and goes on with the next one that was kept, so that sequence numbers have a

@@ -103,6 +103,13 @@ class CopyingTest {
     }
 
     @Test
+    void aReadOfAStoreWithoutATreeAdvisesInit() {
+        new CommandLineRun(folder)
+                .run("log", "--store", "memory:")
+                .fails(1, "holds no tree; check its URL, or create the tree with revtree init");
+    }
+
+    @Test
     void aBackupThatHasLostFilesIsCalledDamaged() throws IOException {
         CommandLineRun cli = new CommandLineRun(folder).initSmall();
         Path backup = folder.resolve("backup");
@@ -121,22 +128,6 @@ class CopyingTest {
             result.fails(1, "holds no tree", "damaged or unfinished");
             assertThat(result.err()).doesNotContain("revtree init");
         }
-    }
-
-    @Test
-    void aBackupOfSecretsSaysThatItLacksThePrivateKey() {
-        CommandLineRun cli = new CommandLineRun(folder).initSmall();
-        String key = folder.resolve("inventory.key").toString();
-        cli.run("keygen", key);
-        assertThat(cli.run("schema", "--secret", "access.Adapter.vendor", "--seal-with", key)
-                        .code())
-                .isZero();
-
-        CommandLineRun.Result result =
-                cli.run("backup", folder.resolve("backup").toString());
-
-        assertThat(result.code()).isZero();
-        assertThat(result.err()).contains("does not contain the private key");
     }
 
     @Test

@@ -64,7 +64,7 @@ class EngineSnapshotTest {
     @Test
     void theRecipeForStagingRollsNothingBack() throws IOException {
         String staging = "rocksdb:" + folder.resolve("staging");
-        String recipe = Files.readString(Path.of("../docs/stores/README.md"))
+        String recipe = Files.readString(Path.of("../docs/operations/backups.md"))
                 .split("## A copy for staging", -1)[1]
                 .split("```\n", -1)[1];
 
