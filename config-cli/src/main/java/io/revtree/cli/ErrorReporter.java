@@ -1,7 +1,6 @@
 package io.revtree.cli;
 
 import io.revtree.ConfigException;
-import io.revtree.NoTreeException;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.UsageFault;
@@ -68,9 +67,7 @@ final class ErrorReporter {
             String command = usage.getCommandLine().getCommandSpec().qualifiedName();
             return usage(usage, message) + " (see: " + command + " --help)";
         }
-        if (fault instanceof NoTreeException && message.endsWith("create the tree")) {
-            return message + " with revtree init";
-        }
+        
         if (fault instanceof OutOfMemoryError) {
             return "out of memory; give the JVM more (REVTREE_JAVA_OPTS=-Xmx4g), or work on smaller parts";
         }

@@ -46,7 +46,7 @@ public final class ApproveCommand extends ProposalCommand {
             names = "--reads",
             paramLabel = "PATH",
             description =
-                    "A node or container that you have tested the change with. The approval is void once it changes on the target branch.")
+                    "A node or container that you have tested the change with. The approval is void once it changes on the destination branch.")
     private List<String> reads = List.of();
 
     @Option(names = "--withdraw", description = "Withdraw your approval.")

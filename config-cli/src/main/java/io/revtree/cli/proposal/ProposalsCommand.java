@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List the open proposals, or show one with its change, comments and approvals.",
             "The newest proposal is listed first.",
-            "Each line of the list has the id, the state, the time, the proposer, the branch, its target, the title"
+            "Each line of the list has the id, the state, the time, the proposer, the branch, its destination, the title"
                     + " and the status: needs approval, ready, conflicts, blocked, unconfirmed or rolled back."
                     + " For one proposal, the line that begins with change has the id that approve expects."
         },

@@ -80,7 +80,7 @@ public final class ProposeCommand extends ProposalCommand {
                             : "the title is missing; give it with -m");
         }
         if (into != null && namedBranch() != null && !into.equals(namedBranch())) {
-            throw usage("--into and --branch name different targets; give one of them");
+            throw usage("--into and --branch name different destinations; give one of them");
         }
         Deadline within = deadline.ofProposal();
         try (TreeConnection tree = openToWrite(author())) {
