@@ -35,7 +35,8 @@ class AnsibleGuideTest {
 
         ProgramRun run = project.run("trap 'kill %2 && wait %2 || true; kill %1; wait' EXIT\n" + script);
 
-        assertThat(run.out().lines()).containsSubsequence(blocks("guides", "text").lines().toList());
+        assertThat(run.out().lines())
+                .containsSubsequence(blocks("guides", "text").lines().toList());
         assertThat(Files.getLastModifiedTime(folder.resolve("web1.conf")))
                 .isLessThan(Files.getLastModifiedTime(folder.resolve("web2.conf")));
 

@@ -58,8 +58,9 @@ class CommandReferenceTest {
         Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
         for (Commands.Group group : Commands.GROUPS) {
             List<CommandSpec> commands = new ArrayList<>();
-            group.commands().forEach((name, type) -> commands.add(CommandSpec.forAnnotatedObject(type)
-                    .name(name)));
+            group.commands()
+                    .forEach((name, type) ->
+                            commands.add(CommandSpec.forAnnotatedObject(type).name(name)));
             commands.removeIf(command -> command.usageMessage().hidden());
             groups.put(group.title(), commands);
         }
@@ -90,7 +91,9 @@ class CommandReferenceTest {
     private String section(CommandSpec command) {
         StringBuilder text = new StringBuilder("\n### " + command.name() + "\n");
         text.append(block(synopsis(command)));
-        text.append('\n').append(prose(command.usageMessage().description(), "\n\n")).append('\n');
+        text.append('\n')
+                .append(prose(command.usageMessage().description(), "\n\n"))
+                .append('\n');
         text.append(table(Stream.concat(
                         command.positionalParameters().stream().filter(argument -> !argument.hidden()),
                         options(command))

@@ -128,7 +128,9 @@ class HaltRemedyTest {
 
             assertThat(as("ben").run(inventory).err()).contains("reconciler push has halted", "revtree status push");
             assertThat(as("north").run(inventory).err()).contains("reconciler push has halted");
-            assertThat(as("ben").run("find", "/adapters/*", "--format", "ansible").err())
+            assertThat(as("ben")
+                            .run("find", "/adapters/*", "--format", "ansible")
+                            .err())
                     .doesNotContain("push");
             assertThat(as("ben")
                             .run("find", "/devices/*", "--format", "ansible", "--at", "main~1")

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the manual's calls of curl in a shell, and compares their output. */
 class HttpGuideTest {
 
-    private static final List<String> HEADINGS =
-            List.of("## Read a node", "## Change it if nobody else has", "## Preview a change, and commit exactly that");
+    private static final List<String> HEADINGS = List.of(
+            "## Read a node", "## Change it if nobody else has", "## Preview a change, and commit exactly that");
 
     @Test
     void theCallsPrintWhatTheGuideShows(@TempDir Path folder) throws Exception {

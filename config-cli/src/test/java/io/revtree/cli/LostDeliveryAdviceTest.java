@@ -61,8 +61,7 @@ class LostDeliveryAdviceTest {
         String effective = file("all.json", revtree.run("export", "--effective").out());
 
         assertStopped(
-                revtree.run("import", effective, "--fail-on", "hides-inherited"),
-                "inherited values into /hosts/a, so");
+                revtree.run("import", effective, "--fail-on", "hides-inherited"), "inherited values into /hosts/a, so");
     }
 
     @Test

@@ -65,13 +65,18 @@ class OperationsManualTest {
         try (KvStore store = KvStores.open(url);
                 ConfigRoot root = ConfigRoot.builder(store)
                         .clock(Clock.offset(Clock.systemUTC(), Duration.ofMinutes(-10)))
-                        .create(Network.newBuilder().addDevices(device("olt-01")).build())) {
+                        .create(Network.newBuilder()
+                                .addDevices(device("olt-01"))
+                                .build())) {
             root.add("/devices", device("olt-02"));
             root.add("/devices", device("olt-03"));
             Reconciler.builder(root, "push", "/devices/*", Device.class)
                     .start(target -> {})
                     .close();
-            root.with(CommitOptions.standard().author("anna").message("try VLAN 7").confirmWithin(Duration.ofHours(2)))
+            root.with(CommitOptions.standard()
+                            .author("anna")
+                            .message("try VLAN 7")
+                            .confirmWithin(Duration.ofHours(2)))
                     .setField("/devices/olt-02", "vlan", 7);
             return root.head().commit().id().toString().substring(0, 12);
         }

@@ -39,9 +39,8 @@ class ProposalsManualTest {
                         .start()) {
             revtree.with("REVTREE_STORE", "")
                     .with("REVTREE_SERVER", server.uri().toString());
-            List<String> commands = shown.lines()
-                    .filter(line -> line.contains("$ revtree "))
-                    .toList();
+            List<String> commands =
+                    shown.lines().filter(line -> line.contains("$ revtree ")).toList();
             StringBuilder transcript = new StringBuilder();
             for (String line : commands) {
                 String change = transcript.toString().replaceFirst("(?s).*\nchange (\\w+).*|.*", "$1");

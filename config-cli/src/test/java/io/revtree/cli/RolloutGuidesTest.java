@@ -44,7 +44,9 @@ class RolloutGuidesTest extends ReconciledLab {
         RunningCommand push = startWaves("0s");
         awaitArrival(push);
         cli.file("down", "");
-        assertThat(cli.run("set", "/profiles/lab", "mtu=90", "-m", "Lower the MTU").code()).isZero();
+        assertThat(cli.run("set", "/profiles/lab", "mtu=90", "-m", "Lower the MTU")
+                        .code())
+                .isZero();
         push.await(() -> cli.run("rollout", "push").out().contains("HALT"));
         return push;
     }

@@ -108,7 +108,9 @@ class SchemaGuidesTest {
         String page = "guides/inheritance.md";
         revtree.file("network.proto", "syntax = \"proto3\";\n" + protos(page).get(0));
         run("revtree init --schema network.proto --root Net").succeeds();
-        assertThat(run("revtree schema --inherits Host=/defaults,role --dry-run").code()).isZero();
+        assertThat(run("revtree schema --inherits Host=/defaults,role --dry-run")
+                        .code())
+                .isZero();
 
         replay(page, "## Setting values");
         replay(page, "## Changing a layer");

@@ -375,8 +375,8 @@ class TablesTest {
             for (ShownSession.Step step :
                     ShownSession.below("guides/bulk-changes.md", heading).steps()) {
                 String id = change;
-                Result result = step.run(
-                        demo, line -> line.replace("devices.csv", file).replace("CHANGE_ID", id));
+                Result result =
+                        step.run(demo, line -> line.replace("devices.csv", file).replace("CHANGE_ID", id));
                 assertThat(step.matches(result)).as("%s", result).isTrue();
                 change = (result.out() + result.err()).replaceFirst("(?s).*change (\\w+).*", "$1");
             }

@@ -20,8 +20,6 @@ final class RequestLog extends Handler.Wrapper {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.requests");
 
-    
-
     /** The reads of refs, which an idle client of the store repeats so often that they would hide all other requests. */
     private static final Set<String> POLLS = Set.of(StoreResource.PREFIX + "/ref", StoreResource.PREFIX + "/refs");
 
@@ -48,7 +46,8 @@ final class RequestLog extends Handler.Wrapper {
         String path = String.valueOf(request.getHttpURI().getPath());
         GrpcOutcome grpc = GrpcHandler.isGrpc(request) ? GrpcOutcome.of(request) : null;
         Object status = grpc == null || grpc.isOk() ? response.getStatus() : grpc.status();
-        String line = request.getMethod() + " " + path + " " + status + " " + Logins.name(request) + " " + nanos / 1_000_000 + " ms";
+        String line = request.getMethod() + " " + path + " " + status + " " + Logins.name(request) + " "
+                + nanos / 1_000_000 + " ms";
         boolean isIdleAgent = response.getStatus() == 204 && routes.apply(path).equals(AgentResource.CALL);
         if (isIdleAgent || (response.getStatus() == 200 && POLLS.contains(path))) {
             LOG.debug(line);

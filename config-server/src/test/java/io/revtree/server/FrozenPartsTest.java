@@ -1,10 +1,9 @@
 package io.revtree.server;
 
-import org.junit.jupiter.api.Tag;
-import java.io.BufferedReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.store.tck.ForwardingStore;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A request that waits for a store, an issuer or the log stalls no other connection, also if a selector's thread runs it. */

@@ -239,8 +239,9 @@ public final class ServeCommand extends StoreCommand {
             }
             if (server.isOpenToOthers() && access == null && !noLogin) {
                 terminal()
-                        .errorLineIfOpen("revtree: warning: without an access file, every token can read the whole tree,"
-                                + " and every write token can change all of it; limit them with --access FILE");
+                        .errorLineIfOpen(
+                                "revtree: warning: without an access file, every token can read the whole tree,"
+                                        + " and every write token can change all of it; limit them with --access FILE");
             }
             terminal()
                     .errorLineIfOpen("revtree: "

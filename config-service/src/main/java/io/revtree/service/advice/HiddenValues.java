@@ -68,12 +68,15 @@ record HiddenValues(TreeState state, boolean appends) {
         return change.kind() == ChangeKind.UPDATE
                 && before != null
                 && after != null
-                && !before.getAllFields().keySet().containsAll(after.getAllFields().keySet())
+                && !before.getAllFields()
+                        .keySet()
+                        .containsAll(after.getAllFields().keySet())
                 && offered(change.path(), null)
                         .anyMatch(inherited -> inherited.isOverridden()
                                 && valueAt(before, inherited.field()).isJsonNull()
                                 && valueAt(after, inherited.field())
-                                        .equals(JsonSource.ofJson(inherited.json()).parse()));
+                                        .equals(JsonSource.ofJson(inherited.json())
+                                                .parse()));
     }
 
     /** Returns whether an edit appends to a list. */

@@ -79,7 +79,8 @@ public final class SchemaRisks {
                 .map(each -> AdviceCode.LOCKS_OUT_PROGRAMS.at(
                         each.name(),
                         "reconciler " + each.name() + " makes no further call, since its pattern " + each.pattern()
-                                + " has a renamed field; when nothing is due, stop it, run revtree reconcile --forget " + each.name()
+                                + " has a renamed field; when nothing is due, stop it, run revtree reconcile --forget "
+                                + each.name()
                                 + ", and start it with the new pattern"));
     }
 

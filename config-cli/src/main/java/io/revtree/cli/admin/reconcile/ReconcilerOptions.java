@@ -43,7 +43,10 @@ public final class ReconcilerOptions {
             description = "Start at most this many commands per second, such as 10 or 0.5; by default any number.")
     private @Nullable Double callsPerSecond;
 
-    @Option(names = "--pause-after", paramLabel = "N", description = "Pause when N targets are failing; by default never.")
+    @Option(
+            names = "--pause-after",
+            paramLabel = "N",
+            description = "Pause when N targets are failing; by default never.")
     private @Nullable Long pauseAfter;
 
     @Option(

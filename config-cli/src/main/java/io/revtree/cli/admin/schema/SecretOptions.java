@@ -23,8 +23,9 @@ final class SecretOptions {
     @Option(
             names = "--secret",
             paramLabel = "FIELD",
-            description = "Seal the values of a field: [pkg.]Message.field, or 'marked' for all fields with debug_redact"
-                    + " or Envoy's sensitive. Needs a key and format version 2.")
+            description =
+                    "Seal the values of a field: [pkg.]Message.field, or 'marked' for all fields with debug_redact"
+                            + " or Envoy's sensitive. Needs a key and format version 2.")
     private List<String> secret = List.of();
 
     @Option(
