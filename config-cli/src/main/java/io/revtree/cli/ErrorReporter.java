@@ -67,7 +67,7 @@ final class ErrorReporter {
             String command = usage.getCommandLine().getCommandSpec().qualifiedName();
             return usage(usage, message) + " (see: " + command + " --help)";
         }
-        
+
         if (fault instanceof OutOfMemoryError) {
             return "out of memory; give the JVM more (REVTREE_JAVA_OPTS=-Xmx4g), or work on smaller parts";
         }

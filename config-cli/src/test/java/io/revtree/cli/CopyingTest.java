@@ -120,12 +120,23 @@ class CopyingTest {
             }
         }
 
-        String url = "rocksdb:" + backup;
+        assertNoAdviceToInit(cli, "rocksdb:" + backup, "is damaged");
+    }
+
+    @Test
+    void aBackupThatWasCutShortIsCalledUnfinished() {
+        String url = "rocksdb:" + folder.resolve("backup");
+        KvStores.open(url).close();
+
+        assertNoAdviceToInit(new CommandLineRun(folder).initSmall(), url, "damaged or unfinished copy");
+    }
+
+    private void assertNoAdviceToInit(CommandLineRun cli, String backup, String error) {
         for (CommandLineRun.Result result : List.of(
-                cli.run("verify", "--store", url),
-                cli.run("verify", "--repair-from", url),
-                cli.run("copy", "--from", url, "--to", target()))) {
-            result.fails(1, "holds no tree", "damaged or unfinished");
+                cli.run("verify", "--store", backup),
+                cli.run("verify", "--repair-from", backup),
+                cli.run("copy", "--from", backup, "--to", target()))) {
+            result.fails(1, error);
             assertThat(result.err()).doesNotContain("revtree init");
         }
     }

@@ -33,8 +33,9 @@ public final class GitExportNotes {
                             .toList()));
         }
         if (result.sealed() > 0) {
-            notes.add("the newest commit has " + Text.count(result.sealed(), "sealed secret", "sealed secrets")
-                    + ", which only Revtree can reveal, with the key file; before you switch it off, run revtree export --reveal");
+            notes.add(
+                    "the newest commit has " + Text.count(result.sealed(), "sealed secret", "sealed secrets")
+                            + ", which only Revtree can reveal, with the key file; before you switch it off, run revtree export --reveal");
         }
         return notes;
     }

@@ -1,5 +1,6 @@
 package io.revtree.store.rocksdb;
 
+import org.rocksdb.DBOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,8 @@ import org.rocksdb.WriteOptions;
  * JVM. {@link Database} prevents such calls.
  */
 final class RocksHandles implements AutoCloseable {
+
+    private static final int CHECKS_MAX = 3;
 
     private final DatabaseOptions options;
     private final RocksDB db;
@@ -71,6 +74,29 @@ final class RocksHandles implements AutoCloseable {
                         temporaryFolder.toString(),
                         options.columnFamilies(),
                         handles));
+    }
+
+    /**
+     * Throws if the database lacks a table. A secondary instance would take that for a compaction under way, and silently show the last
+     * state of which it finds all tables. A plain read-only instance refuses it, and reads no log if it is given an empty folder for these.
+     */
+    static void checkTables(StoreFolder folder, Path temporaryFolder, long cacheBytes) throws RocksDBException {
+        String lastFault = null;
+        for (int attempt = 0; attempt < CHECKS_MAX; attempt++) {
+            DatabaseOptions options = new DatabaseOptions(cacheBytes);
+            DBOptions withoutLogs = options.forSecondary().setWalDir(temporaryFolder.toString());
+            try {
+                open(options, handles -> RocksDB.openReadOnly(withoutLogs, folder.toString(), options.columnFamilies(), handles))
+                        .close();
+                return;
+            } catch (RocksDBException e) {
+                // A table that the writer has just deleted is not asked for again.
+                if (RocksDbFaults.isDamage(e) && Objects.equals(e.getMessage(), lastFault)) {
+                    throw e;
+                }
+                lastFault = e.getMessage();
+            }
+        }
     }
 
     private interface Opener {

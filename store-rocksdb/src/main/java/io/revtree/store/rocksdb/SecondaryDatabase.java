@@ -46,6 +46,7 @@ final class SecondaryDatabase extends Database {
     @Override
     RocksHandles openHandles() throws RocksDBException {
         Instant begin = Instant.now();
+        RocksHandles.checkTables(folder(), temporaryFolder.path(), cacheBytes);
         RocksHandles handles = RocksHandles.openSecondary(folder(), temporaryFolder.path(), cacheBytes);
         asOf = begin;
         return handles;
