@@ -120,7 +120,7 @@ class CopyingTest {
             }
         }
 
-        assertNoAdviceToInit(cli, "rocksdb:" + backup, "is damaged");
+        assertNoAdviceToInit(cli, "rocksdb:" + backup, 3, "is damaged");
     }
 
     @Test
@@ -128,15 +128,15 @@ class CopyingTest {
         String url = "rocksdb:" + folder.resolve("backup");
         KvStores.open(url).close();
 
-        assertNoAdviceToInit(new CommandLineRun(folder).initSmall(), url, "damaged or unfinished copy");
+        assertNoAdviceToInit(new CommandLineRun(folder).initSmall(), url, 1, "damaged or unfinished copy");
     }
 
-    private void assertNoAdviceToInit(CommandLineRun cli, String backup, String error) {
+    private void assertNoAdviceToInit(CommandLineRun cli, String backup, int code, String error) {
         for (CommandLineRun.Result result : List.of(
                 cli.run("verify", "--store", backup),
                 cli.run("verify", "--repair-from", backup),
                 cli.run("copy", "--from", backup, "--to", target()))) {
-            result.fails(1, error);
+            result.fails(code, error);
             assertThat(result.err()).doesNotContain("revtree init");
         }
     }
