@@ -1,6 +1,5 @@
 package io.revtree.store.rocksdb;
 
-import org.rocksdb.DBOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +12,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -86,7 +86,10 @@ final class RocksHandles implements AutoCloseable {
             DatabaseOptions options = new DatabaseOptions(cacheBytes);
             DBOptions withoutLogs = options.forSecondary().setWalDir(temporaryFolder.toString());
             try {
-                open(options, handles -> RocksDB.openReadOnly(withoutLogs, folder.toString(), options.columnFamilies(), handles))
+                open(
+                                options,
+                                handles -> RocksDB.openReadOnly(
+                                        withoutLogs, folder.toString(), options.columnFamilies(), handles))
                         .close();
                 return;
             } catch (RocksDBException e) {
