@@ -32,6 +32,9 @@ final class InlineReads extends Handler.Wrapper {
     /** Jetty's own limit is one selector for 16 threads of the pool. */
     private static final int THREADS_PER_SELECTOR = 16;
 
+    /** The selector that a thread has last left without handing it over. */
+    private static final ThreadLocal<Runnable> UNATTENDED = new ThreadLocal<>();
+
     private final QueuedThreadPool threads;
 
     /** Not the connector's scheduler, whose tasks can wait for the log. */
@@ -39,9 +42,6 @@ final class InlineReads extends Handler.Wrapper {
 
     /** The selectors for which the timer runs. */
     private final Set<Runnable> timed = ConcurrentHashMap.newKeySet();
-
-    /** The selector that a thread has last left without handing it over. */
-    private final ThreadLocal<Runnable> unattended = new ThreadLocal<>();
 
     private volatile boolean wasQuickRead;
 
@@ -85,9 +85,9 @@ final class InlineReads extends Handler.Wrapper {
     }
 
     private void handOver() {
-        Runnable selector = unattended.get();
+        Runnable selector = UNATTENDED.get();
         if (selector != null) {
-            unattended.remove();
+            UNATTENDED.remove();
             threads.execute(selector);
         }
     }
@@ -105,7 +105,7 @@ final class InlineReads extends Handler.Wrapper {
             if (!wasQuickRead || threads.isLowOnThreads()) {
                 return threads.tryExecute(selector);
             }
-            unattended.set(selector);
+            UNATTENDED.set(selector);
             if (timed.add(selector)) {
                 Runnable handOver = () -> {
                     timed.remove(selector);
