@@ -28,6 +28,9 @@ final class PrimaryDatabase extends Database {
 
     private static final Logger LOG = LoggerFactory.getLogger(PrimaryDatabase.class);
 
+    /** The logger of all stores for possible losses, which the command line shows. */
+    private static final Logger WARNINGS = LoggerFactory.getLogger("io.revtree.store.settings");
+
     /** The space that opening a database may need, besides that for the tables made from the log. */
     private static final long OPENING_BYTES = 8L << 20;
 
@@ -60,7 +63,19 @@ final class PrimaryDatabase extends Database {
     RocksHandles openHandles() throws RocksDBException {
         RocksDBException failed = failure;
         boolean flushLog = failed == null ? folder().freeBytes() >= openingBytes(true) : mustFlushLog(failed);
+        // After a failed write, a torn end of the log is expected.
+        boolean isDamaged =
+                failed == null && folder().hasAbandonedLog() && RocksHandles.isDamaged(folder(), cacheBytes);
+        if (isDamaged) {
+            folder().keepLogs();
+        }
         RocksHandles handles = RocksHandles.openPrimary(folder(), cacheBytes, flushLog);
+        if (isDamaged) { // any other damage has failed the opening
+            WARNINGS.warn(
+                    "the log of {} is damaged, and the store goes on without the writes after that place, so acknowledged"
+                            + " commits may be lost; follow \"Lost writes\" in docs/operations/restoring.md. The old log is kept as *.log.damaged",
+                    folder());
+        }
         if (!flushLog) {
             syncLogs(handles);
         }

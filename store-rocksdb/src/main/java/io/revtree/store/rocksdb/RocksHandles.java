@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
@@ -18,6 +19,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -83,14 +85,8 @@ final class RocksHandles implements AutoCloseable {
     static void checkTables(StoreFolder folder, Path temporaryFolder, long cacheBytes) throws RocksDBException {
         String lastFault = null;
         for (int attempt = 0; attempt < CHECKS_MAX; attempt++) {
-            DatabaseOptions options = new DatabaseOptions(cacheBytes);
-            DBOptions withoutLogs = options.forSecondary().setWalDir(temporaryFolder.toString());
             try {
-                open(
-                                options,
-                                handles -> RocksDB.openReadOnly(
-                                        withoutLogs, folder.toString(), options.columnFamilies(), handles))
-                        .close();
+                probe(folder, cacheBytes, options -> options.setWalDir(temporaryFolder.toString()));
                 return;
             } catch (RocksDBException e) {
                 // A table that the writer has just deleted is not asked for again.
@@ -100,6 +96,36 @@ final class RocksHandles implements AutoCloseable {
                 lastFault = e.getMessage();
             }
         }
+    }
+
+    /**
+     * Returns whether the database is damaged otherwise than by a log that ends early. A writer does not tell: it replays a log up to the
+     * damage, and drops the rest.
+     */
+    static boolean isDamaged(StoreFolder folder, long cacheBytes) {
+        try {
+            probe(
+                    folder,
+                    cacheBytes,
+                    options -> options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords));
+            return false;
+        } catch (RocksDBException e) {
+            return RocksDbFaults.isDamage(e);
+        }
+    }
+
+    /** Opens the database without writing to it, and closes it again. */
+    private static void probe(StoreFolder folder, long cacheBytes, UnaryOperator<DBOptions> settings)
+            throws RocksDBException {
+        DatabaseOptions options = new DatabaseOptions(cacheBytes);
+        open(
+                        options,
+                        handles -> RocksDB.openReadOnly(
+                                settings.apply(options.forSecondary()),
+                                folder.toString(),
+                                options.columnFamilies(),
+                                handles))
+                .close();
     }
 
     private interface Opener {

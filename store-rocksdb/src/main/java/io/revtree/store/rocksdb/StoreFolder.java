@@ -241,6 +241,36 @@ record StoreFolder(Path path) {
         }
     }
 
+    /**
+     * Returns whether a writer has ended without closing the store, which would have emptied its log. Call it only with the
+     * {@link InProcessLock}, since closing RocksDB's lock file would release the lock of a writer in this process.
+     */
+    boolean hasAbandonedLog() {
+        if (logBytes() == 0) {
+            return false;
+        }
+        try (FileChannel lock =
+                FileChannel.open(path.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            return lock.tryLock() != null;
+        } catch (IOException e) {
+            return false; // opening the database tells why
+        }
+    }
+
+    /** Copies RocksDB's write-ahead logs to names that it does not delete. */
+    void keepLogs() {
+        try {
+            for (Path log : logs()) {
+                Files.copy(log, Path.of(log + ".damaged"), StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (IOException e) {
+            throw new StoreUnavailableException(
+                    "the database at " + path + " is damaged, and its log cannot be saved: " + e
+                            + "; check its disk and its free space",
+                    e);
+        }
+    }
+
     private List<Path> logs() {
         List<Path> logs = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path, "*.log")) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,12 +17,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 @DisplayName("A power cut")
+@Isolated("captures the log")
 class PowerCutTest {
 
     @TempDir
@@ -53,6 +58,40 @@ class PowerCutTest {
                         .hasSize(7);
             }
         }
+    }
+
+    @Test
+    @DisplayName("that has only shortened the log is no damage, but a changed byte in it is reported and kept")
+    void reportsADamagedLog() throws Exception {
+        Path shortened = folder.resolve("shortened");
+        Path changed = folder.resolve("changed");
+        try (KvStore store = KvStores.open("rocksdb:" + folder.resolve("store"))) {
+            publish(store, 1, 9);
+            copy(folder.resolve("store"), shortened);
+            copy(folder.resolve("store"), changed);
+        }
+        shorten(logs(shortened).get(0));
+        Path log = logs(changed).get(0);
+        byte[] bytes = Files.readAllBytes(log);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(log, bytes);
+
+        assertThat(warningsOnOpening(shortened)).doesNotContain("is damaged");
+        assertThat(warningsOnOpening(changed)).contains("the log of " + changed + " is damaged", "may be lost");
+        assertThat(Path.of(log + ".damaged")).hasBinaryContent(bytes);
+        assertThat(warningsOnOpening(changed)).doesNotContain("is damaged");
+    }
+
+    private static String warningsOnOpening(Path store) {
+        PrintStream before = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            KvStores.open("rocksdb:" + store).close();
+        } finally {
+            System.setErr(before);
+        }
+        return log.toString(StandardCharsets.UTF_8);
     }
 
     /** A killed process loses no unsynced write, so only RocksDB's own count shows a missing sync. */
