@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -38,6 +40,9 @@ public final class AccessFile implements Supplier<AccessPolicy> {
 
     /** A broken file is tried again after this time, since the schema or the store can be the cause. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Lines for the log. They are written after the file's lock is released, since all requests need that lock. */
+    private final Queue<Runnable> unlogged = new ConcurrentLinkedQueue<>();
 
     private final Path path;
     private final ConfigRoot root;
@@ -69,6 +74,7 @@ public final class AccessFile implements Supplier<AccessPolicy> {
             state = next(state);
             return state;
         });
+        log();
     }
 
     /**
@@ -125,6 +131,14 @@ public final class AccessFile implements Supplier<AccessPolicy> {
             return isRetryDue(known) ? file.read() : known;
         } catch (IOException e) {
             throw new UncheckedIOException(e); // the reader keeps its faults in the state
+        } finally {
+            log();
+        }
+    }
+
+    private void log() {
+        for (Runnable line = unlogged.poll(); line != null; line = unlogged.poll()) {
+            line.run();
         }
     }
 
@@ -147,7 +161,7 @@ public final class AccessFile implements Supplier<AccessPolicy> {
             }
             // The same text keeps its meaning, although the schema may have renamed a field since.
             AccessRules rules = text.isSame(last.good) ? last.rules : rulesOf(text);
-            LOG.info("the access file {} was read again, and is in force", path);
+            unlogged.add(() -> LOG.info("the access file {} was read again, and is in force", path));
             return new State(rules, text, text, List.of(), 0);
         } catch (BrokenAccessFileException e) {
             return broken(last, text, e.problems());
@@ -158,15 +172,15 @@ public final class AccessFile implements Supplier<AccessPolicy> {
 
     private AccessRules rulesOf(AccessText text) throws BrokenAccessFileException {
         AccessRules rules = RulesReader.read(path, text.decode(), new Patterns(root));
-        rules.warnings().forEach(warning -> LOG.warn("{}: {}", path, warning));
+        rules.warnings().forEach(warning -> unlogged.add(() -> LOG.warn("{}: {}", path, warning)));
         return rules;
     }
 
     private State broken(State last, @Nullable AccessText text, List<String> problems) {
         if (!problems.equals(last.problems) || (text != null && !isSame(text, last.seen))) {
-            LOG.error(
+            unlogged.add(() -> LOG.error(
                     "the access file is broken, and its last good version stays in force: {}",
-                    String.join(" | ", problems));
+                    String.join(" | ", problems)));
         }
         return new State(last.rules, last.good, text, problems, nanos.getAsLong());
     }

@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.store.tck.ForwardingStore;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A request that waits for a store, an issuer or the log stalls no other connection, also if a selector's thread runs it. */
+@Isolated("it replaces the error stream")
 class FrozenPartsTest {
 
     private static final String READ = "GET /v1/tree/devices/olt-01";
@@ -70,11 +77,49 @@ class FrozenPartsTest {
                 assertThat(status(server, "GET " + longPath)).isBetween(400, 404);
             }
             assertThat(status(server, "GET /v1/tree")).isEqualTo(200);
+            // One refusal waits for the log. The others do not, or they would take all threads.
+            List<RawConnection> refused = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                refused.add(new RawConnection(server).send("GET /v1/tree HTTP/1.1\r\nHost: other\r\n\r\n"));
+            }
+            assertThat(status(server, "GET /v1/tree")).isEqualTo(200);
+            for (RawConnection connection : refused) {
+                connection.close();
+            }
 
             assertThat(log.lines().anyMatch(line -> line.matches(".* \\d+ requests have no line in this log.*")))
                     .isTrue();
         } finally {
             process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aFrozenLogOfAReloadStallsNoOtherReaderOfTheAccessFile(@TempDir Path folder) throws Exception {
+        Path path = Files.writeString(folder.resolve("access.yaml"), "rules: []");
+        PrintStream before = System.err;
+        CompletableFuture<Boolean> logging = new CompletableFuture<>();
+        try (ServedNetwork network = new ServedNetwork()) {
+            AccessFile file = AccessFile.open(path, network.root);
+            Files.writeString(path, "rules: broken");
+            thaw = new CompletableFuture<>();
+            System.setErr(new PrintStream(before) {
+                @Override
+                public void println(@Nullable String line) {
+                    logging.complete(true);
+                    thaw.join();
+                }
+            });
+            try {
+                new Thread(file::get).start();
+                logging.get(1, TimeUnit.MINUTES);
+
+                assertThat(CompletableFuture.supplyAsync(file::problems).get(20, TimeUnit.SECONDS))
+                        .isNotEmpty();
+            } finally {
+                System.setErr(before);
+                thaw.complete(true);
+            }
         }
     }
 

@@ -12,6 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -48,6 +51,11 @@ public final class AuditLog {
      */
     private static final int USED_MAX = 100_000;
 
+    /** A log that takes no line for this long counts as stalled. */
+    private static final long STALL_MILLIS = 1_000;
+
+    private final Semaphore writing = new Semaphore(1, true);
+    private final AtomicLong dropped = new AtomicLong();
     private final boolean isBehindProxy;
     private final Consumer<String> counter;
     private final Set<Credential> used = ConcurrentHashMap.newKeySet();
@@ -174,8 +182,35 @@ public final class AuditLog {
                 line.addProperty(name, beginning(value.toString()));
             }
         });
-        LOG.info("{}", AsciiJson.of(line));
         counter.accept(event);
+        if (event.equals("refusal") || event.equals("login")) {
+            logUnlessStalled(AsciiJson.of(line));
+        } else {
+            LOG.info("{}", AsciiJson.of(line));
+        }
+    }
+
+    /** A whole fleet can be refused or log in at once. If all these requests waited for a log that nobody reads, no thread would be left. */
+    private void logUnlessStalled(String line) {
+        try {
+            if (!writing.tryAcquire(dropped.get() > 0 ? 0 : STALL_MILLIS, TimeUnit.MILLISECONDS)) {
+                dropped.incrementAndGet();
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            LOG.info("{}", line);
+            return;
+        }
+        try {
+            LOG.info("{}", line);
+            long count = dropped.getAndSet(0);
+            if (count > 0) {
+                LOG.warn("{} refusals and logins have no line in this log, because its reader did not keep up", count);
+            }
+        } finally {
+            writing.release();
+        }
     }
 
     private static String beginning(String text) {
