@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 class HttpGuideTest {
 
     private static final List<String> HEADINGS = List.of(
-            "## Read a node", "## Change it if nobody else has", "## Preview a change, and commit exactly that");
+            "## Read a node",
+            "## Change it if nobody else has",
+            "## Preview a change, and commit exactly that",
+            "## Change several nodes in one commit");
 
     @Test
     void theCallsPrintWhatTheGuideShows(@TempDir Path folder) throws Exception {

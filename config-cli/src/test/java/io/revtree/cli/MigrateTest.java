@@ -215,7 +215,11 @@ class MigrateTest {
         assertThat(revtree.run("plan", files).err()).contains("has no field legacy");
         Files.writeString(b, applied.replace("applied", "edited"));
         assertThat(refusal("export", "--dir", files))
-                .contains("edits that were not applied", "b.yaml", "the form of the migrated schema");
+                .contains(
+                        "edits that were not applied",
+                        "b.yaml",
+                        "set the edits aside",
+                        "the form of the migrated schema");
         Files.writeString(b, applied.replaceAll("legacy: .*", "legacy: edited"));
         assertThat(refusal("export", "--dir", files)).contains("in values that a migration drops", "b.yaml");
 

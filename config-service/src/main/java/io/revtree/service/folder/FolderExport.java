@@ -180,11 +180,11 @@ public final class FolderExport {
                             && state.commit().id().equals(head.commit().id())
                             && unreadable.isEmpty())) {
                 unreadable.refuse(folder.folder(), listener, remedy);
-                refuseEdits(files, "");
+                refuseEdits(files, false);
             } else {
                 OlderFiles older = new OlderFiles(folder, old, head.schema(), () -> origins(old), states, listener);
                 FolderFiles all = FolderFiles.of(folder, head.schema(), older, listener, remedy);
-                refuseEdits(all, older.hasRead() ? "give the files the form of the migrated schema, and " : "");
+                refuseEdits(all, older.hasRead());
                 refuseEdits(
                         "in values that a migration drops or cannot convert, in ",
                         older.edited(),
@@ -317,7 +317,8 @@ public final class FolderExport {
      *
      * @param first the beginning of the remedy
      */
-    private void refuseEdits(FolderFiles files, String first) {
+    /** After a migration, an apply may demand an export first, so the remedy must not be to apply. */
+    private void refuseEdits(FolderFiles files, boolean isMigrated) {
         FolderOutcome plan;
         try {
             plan = plan(files);
@@ -333,8 +334,13 @@ public final class FolderExport {
                 .map(path -> Objects.requireNonNullElse(files.fileOf(path), path))
                 .distinct()
                 .toList();
-        refuseEdits("in ", edited, first + "apply the files first");
-        refuseEdits("the deleted files of ", plan.report().removals(), first + "apply the files with --prune first");
+        String redo =
+                "set the edits aside, as with git stash, export, and make them again in the form of the migrated schema";
+        refuseEdits("in ", edited, isMigrated ? redo : "apply the files first");
+        refuseEdits(
+                "the deleted files of ",
+                plan.report().removals(),
+                isMigrated ? redo : "apply the files with --prune first");
     }
 
     private void refuseEdits(String kind, List<String> places, String remedy) {

@@ -88,7 +88,10 @@ public final class MetaRef {
 
     /** Returns the exception for a store without a tree, where a new tree may be what the caller wants. */
     static NoTreeException missingIn(KvStore store) {
-        return missing(store, "the store", ", or create the tree with revtree init or ConfigRoot.create");
+        return missing(
+                store,
+                "the store",
+                ", or create the tree with revtree init or ConfigRoot.create; if it had a tree, restore a backup instead");
     }
 
     /**
