@@ -87,7 +87,8 @@ class RolloutGuidesTest extends ReconciledLab {
 
     @Test
     void passingAHaltedWaveWarnsThatItsChangeSpreads() {
-        try (RunningCommand unused = haltAtTheCanary()) {
+        try (RunningCommand push = haltAtTheCanary()) {
+            push.awaitPrinted("halted");
             assertThat(cli.run("rollout", "push", "next").err())
                     .contains("had halted at /switches/s13", "revtree rollout push stop");
         }
