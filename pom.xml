@@ -64,105 +64,107 @@
     <revision>0.6.0-SNAPSHOT</revision>
     <revtree.home/>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed instant, so that the same sources give the same jars, byte by byte. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries of the product. -->
     <!-- The newest one of which a webjar is to be had. -->
-    <version.ace>1.41.0</version.ace>
+    <version.ace>1.44.0</version.ace>
     <version.cassandra-driver>4.19.4</version.cassandra-driver>
     <!-- The one that protovalidate is built with, as is RE2/J. -->
     <version.cel>0.14.0</version.cel>
-    <version.checker-qual>4.4.0</version.checker-qual>
+    <version.checker-qual>4.5.0</version.checker-qual>
     <version.commons-pool2>2.13.1</version.commons-pool2>
-    <version.errorprone-annotations>2.53.0</version.errorprone-annotations>
-    <version.fastcsv>4.4.0</version.fastcsv>
+    <version.errorprone-annotations>2.54.0</version.errorprone-annotations>
+    <version.fastcsv>4.4.1</version.fastcsv>
     <!-- The newest one of which grpc-servlet-jakarta is to be had. All modules of gRPC must have one version. -->
-    <version.grpc>1.81.0</version.grpc>
+    <version.grpc>1.85.1</version.grpc>
     <version.hikaricp>7.1.0</version.hikaricp>
     <version.pgjdbc>42.7.15</version.pgjdbc>
     <version.gson>2.15.0</version.gson>
     <version.guava>33.8.0-jre</version.guava>
     <version.h2>2.5.252</version.h2>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
-    <version.jackson>2.23.0</version.jackson>
-    <version.jackson-3>3.1.8</version.jackson-3>
+    <version.jackson>2.23.1</version.jackson>
+    <version.jackson-3>3.3.1</version.jackson-3>
     <version.jedis>8.0.2</version.jedis>
     <version.jetcd>0.8.7</version.jetcd>
-    <version.jetty>12.1.15</version.jetty>
+    <!-- The newest one of which jetty-ee10-servlet is to be had. -->
+    <version.jetty>12.1.16</version.jetty>
     <version.jspecify>1.0.1</version.jspecify>
     <version.lit-html>3.3.2</version.lit-html>
-    <version.micrometer>1.18.0</version.micrometer>
-    <version.keycloak>26.7.3</version.keycloak>
+    <version.micrometer>1.18.1</version.micrometer>
+    <version.keycloak>26.8.4</version.keycloak>
     <version.lettuce>7.9.0.RELEASE</version.lettuce>
-    <version.netty>4.2.21.Final</version.netty>
-    <version.nimbus-jose>10.10</version.nimbus-jose>
-    <version.okhttp>5.4.0</version.okhttp>
+    <version.netty>4.2.22.Final</version.netty>
+    <version.nimbus-jose>10.11.2</version.nimbus-jose>
+    <version.okhttp>5.5.1</version.okhttp>
     <version.picocli>4.7.7</version.picocli>
-    <version.protobuf>4.36.2</version.protobuf>
+    <version.protobuf>4.37.1</version.protobuf>
+    <!-- Generates our classes. They refuse an older protobuf-java, and programs of earlier releases may have pinned this one. -->
+    <version.protobuf.oldest>4.36.2</version.protobuf.oldest>
     <version.protovalidate>1.3.0</version.protovalidate>
     <version.re2j>1.8</version.re2j>
     <version.reactive-streams>1.0.4</version.reactive-streams>
     <version.redis-authx>0.2.0</version.redis-authx>
-    <version.rocksdb>11.8.1</version.rocksdb>
+    <version.rocksdb>11.14.0</version.rocksdb>
     <version.slf4j>2.0.20</version.slf4j>
     <version.snakeyaml>2.7</version.snakeyaml>
     <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <version.spring-boot-3>3.5.16</version.spring-boot-3>
-    <version.spring-boot-4>4.2.0</version.spring-boot-4>
+    <version.spring-boot-4>4.2.1</version.spring-boot-4>
     <version.tink>1.24.0</version.tink>
-    <version.zstd>1.6.0-1</version.zstd>
+    <version.zstd>1.6.0-3</version.zstd>
 
     <!-- Libraries of the tests. -->
-    <version.archunit>1.5.0</version.archunit>
-    <version.asm>9.10.1</version.asm>
-    <version.axe>4.11.1</version.axe>
+    <version.archunit>1.5.1</version.archunit>
+    <version.asm>9.11.1</version.asm>
+    <version.axe>4.14.1</version.axe>
     <version.assertj>3.27.7</version.assertj>
     <version.commonmark>0.33.0</version.commonmark>
-    <version.japicmp>0.27.0</version.japicmp>
+    <version.japicmp>1.1.0</version.japicmp>
     <version.jazzer>0.30.0</version.jazzer>
     <version.json-schema-validator>3.0.9</version.json-schema-validator>
     <version.jmh>1.37</version.jmh>
     <!-- Later versions restrict their use, and print a notice into the output of tests. -->
     <version.jqwik>1.9.3</version.jqwik>
     <version.junit>6.1.3</version.junit>
-    <version.selenium>4.53.0</version.selenium>
+    <version.selenium>4.55.0</version.selenium>
     <version.swagger-parser>2.1.49</version.swagger-parser>
     <version.testcontainers>2.0.5</version.testcontainers>
     <version.zjsonpatch>0.4.16</version.zjsonpatch>
 
-    <!-- Checks of the sources. Error Prone 2.42.0 is the last that runs on JDK 17. -->
-    <version.errorprone>2.42.0</version.errorprone>
-    <!-- 0.14 takes each element of a List<?> for nullable, and from 0.14.2 on needs JDK 17.0.19. -->
-    <version.nullaway>0.13.8</version.nullaway>
-    <version.openapi-generator>7.27.0</version.openapi-generator>
+    <!-- Checks of the sources. -->
+    <version.errorprone>2.54.0</version.errorprone>
+    <version.nullaway>0.14.4</version.nullaway>
+    <version.openapi-generator>7.29.0</version.openapi-generator>
     <version.palantir-java-format>2.103.0</version.palantir-java-format>
 
-    <!-- Plugins of the build. Later versions of flatten, license and protobuf need Maven 3.9; Debian 12 has 3.8.7. -->
+    <!-- Plugins of the build. -->
     <version.plugin.antrun>3.2.0</version.plugin.antrun>
     <version.plugin.clean>3.5.0</version.plugin.clean>
     <version.plugin.compiler>3.16.0</version.plugin.compiler>
     <version.plugin.cyclonedx>2.9.3</version.plugin.cyclonedx>
     <version.plugin.dependency>3.11.0</version.plugin.dependency>
     <version.plugin.deploy>3.2.0</version.plugin.deploy>
-    <version.plugin.enforcer>3.7.0</version.plugin.enforcer>
-    <version.plugin.flatten>1.8.0</version.plugin.flatten>
+    <version.plugin.enforcer>3.8.0</version.plugin.enforcer>
+    <version.plugin.flatten>1.10.2</version.plugin.flatten>
     <version.plugin.gpg>3.2.8</version.plugin.gpg>
     <version.plugin.install>3.2.0</version.plugin.install>
     <version.plugin.jacoco>0.8.16</version.plugin.jacoco>
     <version.plugin.jar>3.5.1</version.plugin.jar>
     <version.plugin.javadoc>3.12.0</version.plugin.javadoc>
-    <version.plugin.license>2.7.1</version.plugin.license>
+    <version.plugin.license>2.11.1</version.plugin.license>
     <version.plugin.os-detector>1.7.1</version.plugin.os-detector>
-    <version.plugin.protobuf>3.10.3</version.plugin.protobuf>
+    <version.plugin.protobuf>5.1.14</version.plugin.protobuf>
     <version.plugin.resources>3.5.0</version.plugin.resources>
     <version.plugin.shade>3.6.2</version.plugin.shade>
     <version.plugin.site>3.22.0</version.plugin.site>
-    <version.plugin.source>3.4.0</version.plugin.source>
-    <version.plugin.spotless>3.11.0</version.plugin.spotless>
-    <version.plugin.surefire>3.6.1</version.plugin.surefire>
+    <version.plugin.source>3.5.0</version.plugin.source>
+    <version.plugin.spotless>3.12.0</version.plugin.spotless>
+    <version.plugin.surefire>3.7.0</version.plugin.surefire>
 
     <!--
       Lint is an error everywhere but where a module says otherwise. Four checks are off: no processor claims the annotations,
@@ -196,7 +198,6 @@
     <!-- Fuzz targets only go through their corpus, unless JAZZER_FUZZ is set: docs/maintainers/testing.md. -->
     <revtree.fuzz>2m</revtree.fuzz>
     <fuzz.instrument>false</fuzz.instrument>
-    <test.jvm.native/>
     <!--
       Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. The serial collector
       must leave no dead objects in place, because some tests measure the heap.
@@ -204,7 +205,7 @@
     <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</test.jvm.brief>
     <!-- For tests that need that compiler. With its usual inlining, compiling takes half of their processor time. -->
     <test.jvm.optimized>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50</test.jvm.optimized>
-    <test.jvm.base>-Xmx1g ${test.jvm.native} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
+    <test.jvm.base>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
     <test.jvm>${test.jvm.base} ${test.jvm.brief}</test.jvm>
   </properties>
 
@@ -856,7 +857,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${version.plugin.protobuf}</version>
           <configuration>
-            <protocVersion>${version.protobuf}</protocVersion>
+            <protoc>${version.protobuf.oldest}</protoc>
           </configuration>
           <executions>
             <execution>
@@ -935,11 +936,11 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>Revtree is built with JDK 17 or newer: point JAVA_HOME at one.</message>
+                    <version>[25,)</version>
+                    <message>Revtree is built with JDK 25 or newer: point JAVA_HOME at one.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.8.6,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requirePluginVersions>
                     <message>Every plugin has its version as a property in the root pom.xml.</message>
@@ -1101,8 +1102,8 @@
     </profile>
     <profile>
       <!--
-        Checks of the sources: compiler warnings, Error Prone, NullAway, format. They need the options in .mvn/jvm.config. Maven 3.8
-        needs that file on one line. The file also switches off the optimizing compiler, which takes time from the tests, and restores
+        Checks of the sources: compiler warnings, Error Prone, NullAway, format. They need the options in .mvn/jvm.config.
+        The file also switches off the optimizing compiler, which takes time from the tests, and restores
         the usual size of the code cache, which Error Prone would fill otherwise.
       -->
       <id>checks</id>
@@ -1122,8 +1123,6 @@
                   <arg>-Xdoclint:all,-missing</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDstringConcat=inline</arg>
-                  <!-- NullAway's JSpecify mode needs this on JDK 17. -->
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.revtree -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -Xep:NullAway:ERROR</arg>
                 </compilerArgs>
@@ -1220,16 +1219,6 @@
       </activation>
       <properties>
         <fuzz.instrument>true</fuzz.instrument>
-      </properties>
-    </profile>
-    <profile>
-      <!-- RocksDB is native code: newer JDKs say a word about it in every test run otherwise. -->
-      <id>native-access</id>
-      <activation>
-        <jdk>[22,)</jdk>
-      </activation>
-      <properties>
-        <test.jvm.native>--enable-native-access=ALL-UNNAMED</test.jvm.native>
       </properties>
     </profile>
   </profiles>

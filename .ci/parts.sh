@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(modules planner servers versions cassandra faults trees publishing keycloak frr ansible jdk25 jdk26 fuzz compare site release)
+full_parts=(modules planner servers versions cassandra faults trees publishing keycloak frr ansible jdk26 fuzz compare site release)
 container_parts=(tests integration modules servers versions cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -78,16 +78,6 @@ END
     (cd "$work/other" && JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" \
         quietly deploy mvn -B -ntp -T1C deploy -DskipTests -Dmaven.install.skip \
         -DaltDeploymentRepository="local::file://$work/repository" "$@")
-}
-
-# Prints the home of JDK 25.
-jdk25() {
-    local home
-    for home in ${REVTREE_JDK25:+"$REVTREE_JDK25"} /usr/lib/jvm/*25*; do
-        [[ -x $home/bin/javac ]] && echo "$home" && return
-    done
-    echo "No JDK 25 is in /usr/lib/jvm: set REVTREE_JDK25 to the home of one." >&2
-    return 1
 }
 
 # lint_java COMMAND...: runs Maven with Error Prone on the class path of its JVM. Otherwise each of fifty compilations loads and warms up
@@ -188,9 +178,7 @@ part_faults() {
 }
 
 part_publishing() {
-    local home
-    home=$(jdk25)
-    JAVA_HOME=$home publish
+    publish
     own_suites '**/ConsumersIT.java, **/ArchivesIT.java' -Drevtree.it.repository="$work/repository" -Drevtree.it.clone="$work/other/revtree"
 }
 
@@ -219,27 +207,17 @@ part_ansible() {
     verify -pl config-cli -am -Dtest='Ansible*Test,RenderingPipelineTest'
 }
 
-# on_jdk HOME: with the compiler and the garbage collector that applications have, which matter to the tests of threads and of memory.
-on_jdk() {
+# From Debian's unstable suite, since conda-forge has no JDK 26. It runs with the compiler and the garbage collector that applications have,
+# which matter to the tests of threads and of memory.
+part_jdk26() {
+    local home
     local suites='io/revtree/behaviours/*Test,!HostileBytesTest,!StarvingTest,RocksDbContractTest'
     suites+=',LinearizabilityTest,RandomHistoriesTest,GroupCommitTest'
     suites+=',io/revtree/client/*Test,io/revtree/store/http/*Test,StoreOverHttpTest' # the users of the JDK's HTTP client
-    "$1/bin/java" -version
-    JAVA_HOME=$1 verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Dit.test=NONE \
-        -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
-}
-
-part_jdk25() {
-    local home
-    home=$(jdk25)
-    on_jdk "$home"
-}
-
-# From Debian's unstable suite, since conda-forge has no JDK 26.
-part_jdk26() {
-    local home
     home=$(integration-tests/images/get-jdk 26)
-    on_jdk "$home"
+    "$home/bin/java" -version
+    JAVA_HOME=$home verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Dit.test=NONE \
+        -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
 }
 
 # Jazzer fuzzes one target in each JVM, and picks its own seed.

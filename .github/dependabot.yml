@@ -10,8 +10,6 @@ updates:
       compatible:
         update-types: [minor, patch]
     ignore:
-      # Later versions do not run on JDK 17.
-      - dependency-name: com.google.errorprone:error_prone_core
       # Later versions restrict their use.
       - dependency-name: net.jqwik:*
       # The starter is built with Spring Boot 3, and tested with 3 and 4.
@@ -24,9 +22,6 @@ updates:
     groups:
       site:
         patterns: ['*']
-    ignore:
-      # Debian 12 has Node.js 18.
-      - dependency-name: '@types/node'
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -321,7 +321,7 @@
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
-                    <!-- RocksDB is native code, and JDK 24 and later warn of it otherwise. -->
+                    <!-- RocksDB is native code, and the JVM warns of it otherwise. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>

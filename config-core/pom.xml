@@ -189,7 +189,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- The plugin would add the packages that are exported to named modules. They are internal, and crash Javadoc 17. -->
+          <!-- The plugin would add the packages that are exported to named modules. They are internal. -->
           <sourceFileIncludes>
             <include>module-info.java</include>
             <include>io/revtree/*.java</include>

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - env:
           TAG: ${{ inputs.tag }}
         run: .ci/release "${TAG#v}" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
@@ -50,7 +50,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           java-package: jre
       - uses: actions/download-artifact@v8
         with:

@@ -22,11 +22,15 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - env:
           PART: ${{ inputs.part }}
         run: >-
           docker run --rm --init --privileged --shm-size 2g -v /var/lib/docker -e LANG=C.UTF-8
-          -v "$JAVA_HOME:/opt/jdk25:ro" -e REVTREE_JDK25=/opt/jdk25 -v "$PWD:/revtree"
+          -v "$JAVA_HOME:/opt/jdk:ro" -e JAVA_HOME=/opt/jdk -v "$(dirname "$(command -v node)")/..:/opt/node:ro" -v "$PWD:/revtree"
+          -e PATH=/opt/jdk/bin:/opt/node/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
           -e GIT_CONFIG_COUNT=1 -e GIT_CONFIG_KEY_0=safe.directory -e GIT_CONFIG_VALUE_0=/revtree
           debian:12 /revtree/.ci/run ${PART:+--full "$PART"}
       - if: failure()

@@ -16,7 +16,7 @@
 #
 #   -v /etc/revtree/keys:/run/keys:ro -e REVTREE_KEY_FILE=/run/keys/inventory.key
 #
-# The base has Java 17 or newer and bash. Nothing runs during the build, so that it makes images for other platforms too.
+# The base has Java 25 or newer and bash. Nothing runs during the build, so that it makes images for other platforms too.
 ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}
 

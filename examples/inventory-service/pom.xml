@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -16,6 +16,7 @@
   <version>1.0</version>
 
   <properties>
+    <java.version>25</java.version>
     <revtree.version>0.6.0-SNAPSHOT</revtree.version>
     <!-- The tests end before the optimizing compiler pays. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
@@ -64,13 +65,10 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- Compiles src/main/proto. With Maven 3.9 or newer, omit the version and the configuration. -->
+        <!-- Compiles src/main/proto. -->
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.3</version>
-        <configuration>
-          <protocVersion>${protobuf-java.version}</protocVersion>
-        </configuration>
+        <version>5.1.14</version>
       </plugin>
     </plugins>
   </build>

@@ -9,7 +9,7 @@
 if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then
     java=$JAVA_HOME/bin/java
 elif ! java=$(command -v java); then
-    echo "revtree: no java found: install Java 17 or newer, or set JAVA_HOME to it" >&2
+    echo "revtree: no java found: install Java 25 or newer, or set JAVA_HOME to it" >&2
     exit 127 # as in shells for a command that cannot be run
 fi
 

@@ -13,7 +13,7 @@
   <artifactId>kotlin</artifactId>
 
   <properties>
-    <version.kotlin>2.4.21</version.kotlin>
+    <version.kotlin>2.5.0</version.kotlin>
     <!-- The daemon would outlive the build. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
@@ -44,7 +44,7 @@
         <artifactId>kotlin-maven-plugin</artifactId>
         <version>${version.kotlin}</version>
         <configuration>
-          <jvmTarget>17</jvmTarget>
+          <jvmTarget>25</jvmTarget>
         </configuration>
         <executions>
           <execution>

@@ -2,7 +2,7 @@ package io.revtree.server;
 
 import io.revtree.ConfigRoot;
 
-/** Servers that stop at once. Others wait a second for idle connections, which the HTTP client of JDK 17 cannot close. */
+/** Servers that stop at once. Others wait a second for the idle connections of their clients. */
 public final class TestServers {
 
     private TestServers() {}

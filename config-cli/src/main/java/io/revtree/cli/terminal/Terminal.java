@@ -133,16 +133,9 @@ public record Terminal(
         }
     }
 
-    @SuppressWarnings("SystemConsoleNull") // It is null on older JDKs; on newer ones, isTerminal tells.
+    @SuppressWarnings("SystemConsoleNull") // whether it can be null depends on the console that the JVM has chosen
     private static boolean isConsoleTerminal() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true; // Before JDK 22, there is no Console without a terminal.
-        }
+        return console != null && console.isTerminal();
     }
 }

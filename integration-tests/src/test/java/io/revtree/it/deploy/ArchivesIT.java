@@ -158,7 +158,7 @@ class ArchivesIT {
                     """);
             assertThat(terminal.run("rt --version"))
                     .isEqualTo(new Terminal.Result(
-                            "revtree: no java found: install Java 17 or newer, or set JAVA_HOME to it\n", 127));
+                            "revtree: no java found: install Java 25 or newer, or set JAVA_HOME to it\n", 127));
 
             // Each of the three native parts: protoc, RocksDB and zstd.
             succeed(terminal, """
@@ -181,8 +181,6 @@ class ArchivesIT {
         Installation installation = Installation.unpack(folder);
         Path classes = folder.resolve(".cache/revtree/" + installation.home().getFileName() + ".jsa");
         try (Terminal terminal = new Terminal(folder, installation.environment())) {
-            // JDK 17 archives no classes of a jar whose path has a blank.
-            succeed(terminal, "mv \"$REVTREE_HOME\" . && PATH=\"$PWD/${REVTREE_HOME##*/}/bin:$PATH\"");
             succeed(terminal, "unset XDG_CACHE_HOME; revtree --version && revtree --version");
             Eventually.holds(
                     "the archive of classes is made",

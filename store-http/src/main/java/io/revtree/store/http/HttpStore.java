@@ -248,12 +248,12 @@ final class HttpStore implements KvStore {
         return registration;
     }
 
-    /** The HTTP client of Java 17 cannot be closed. Its idle threads and connections end when this store is garbage. */
     @Override
     public void close() {
         isClosed = true;
         hintReader.close();
         hints.close();
+        client.http().shutdown(); // running requests end as usual
     }
 
     @Override

@@ -119,7 +119,6 @@ class FailoverTest {
             return !closed;
         }
 
-        @SuppressWarnings("NullAway") // JDK 17 does not read annotations of type arguments from class files
         private List<@Nullable Object> send(List<Command> commands) {
             if (closed) {
                 throw RequestFailedException.notSent(server(), null);

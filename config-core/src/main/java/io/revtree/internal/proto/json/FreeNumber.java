@@ -54,7 +54,7 @@ final class FreeNumber {
         BigDecimal written = new BigDecimal(text).stripTrailingZeros();
         BigDecimal held = new BigDecimal(number);
         if (text.contains("e") || text.contains("E")) {
-            // Java 17 does not always write the fewest digits, nor the nearest last one.
+            // A program on Java 17 does not always write the fewest digits, nor the nearest last one.
             return written.subtract(held).abs().compareTo(written.ulp()) < 0;
         }
         return written.compareTo(held) == 0 || isShortest(written, held);
