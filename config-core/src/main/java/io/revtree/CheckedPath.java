@@ -54,7 +54,7 @@ final class CheckedPath<M extends Message> {
             ChildField container = container();
             if (container != null && !spelled.get(i).equals(PathPattern.ONE)) {
                 spelled.set(i, container.key().withEnumNames(spelled.get(i)));
-                var unused = ResolvedPath.key(container, spelled.get(i), absolute);
+                var _ = ResolvedPath.key(container, spelled.get(i), absolute);
             }
             fields.add(container != null ? container : ResolvedPath.field(type(start), spelled.get(i), absolute));
         }
@@ -66,7 +66,7 @@ final class CheckedPath<M extends Message> {
             throw new TypeMismatchException(
                     absolute.toString(), "is a container, not a node; use ContainerPath.of, or children()");
         }
-        Message unused = view.cast(part.path().toString(), type(start).defaultInstance(), part.type());
+        Message _ = view.cast(part.path().toString(), type(start).defaultInstance(), part.type());
     }
 
     private NodeType type(NodeType start) {

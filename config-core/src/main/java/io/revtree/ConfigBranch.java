@@ -535,7 +535,7 @@ public class ConfigBranch extends TreeEditor {
                 PatternCheck.orChildren(
                         PathPattern.parse(fromRoot(pattern)),
                         head.tree().context().rootType()));
-        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        HistoryCuts _ = repository.commits().reloadCuts(); // another process may have pruned
         return new PatternHistory(repository, wanted).of(head.commit()).map(this::event);
     }
 

@@ -1349,7 +1349,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         private ConfigRoot root(Repository repository) {
             ConfigRoot root = new ConfigRoot(RootParts.of(repository, spanSizes));
             if (keepsDeadlines) {
-                Registration unused = root.keepDeadlines();
+                Registration _ = root.keepDeadlines();
             }
             return root;
         }

@@ -190,7 +190,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
         if (visible == Region.ALL) {
             return false;
         }
-        Message unused = get(path, 0);
+        Message _ = get(path, 0);
         return !isVisible(path);
     }
 
@@ -279,7 +279,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
         ConfigPath at = absolute(path);
         return reading(() -> {
             if (inherited != null && depth == 0 && !tree.isContainer(at)) {
-                EffectiveNode unused = inherited.heir(at);
+                EffectiveNode _ = inherited.heir(at);
             } else if (inherited != null) {
                 inherited.requireWithin(at);
             }
@@ -478,7 +478,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws SchemaMismatchException if the schema has rules, and the program lacks {@code config-rules}
      */
     public void checkRules(Violations out) {
-        Violations unused = reading(() -> {
+        Violations _ = reading(() -> {
             ruled().check(out);
             return out;
         });
@@ -611,7 +611,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     /** Returns the repository after reading which commits other processes pruned. */
     private Repository upToDate() {
-        HistoryCuts unused = repository.commits().reloadCuts();
+        HistoryCuts _ = repository.commits().reloadCuts();
         return repository;
     }
 

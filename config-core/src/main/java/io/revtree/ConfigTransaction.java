@@ -776,7 +776,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             throw new ClosedTransactionException("transaction " + id() + " has ended; begin a new one");
         }
         if (joined) {
-            Worktree unused = branch.hooks().currentWorktree(); // throws if the hook has used up its time
+            Worktree _ = branch.hooks().currentWorktree(); // throws if the hook has used up its time
         }
         return began;
     }

@@ -37,7 +37,7 @@ final class FieldPathParser {
 
     /** Returns the position behind the path with which the text begins. */
     int end() {
-        List<Step> unused = stepsBeforeValue();
+        List<Step> _ = stepsBeforeValue();
         return at;
     }
 

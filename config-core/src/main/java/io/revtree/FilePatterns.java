@@ -72,7 +72,7 @@ public final class FilePatterns {
      */
     public List<String> misplaced(String path, Message file) {
         List<String> found = new ArrayList<>();
-        var unused = coverage.content(ConfigPath.parse(path), file, place -> found.add(place.toString()));
+        var _ = coverage.content(ConfigPath.parse(path), file, place -> found.add(place.toString()));
         return found;
     }
 }

@@ -85,7 +85,7 @@ public final class ScheduledPruning implements AutoCloseable {
         }
         long millis = interval.toMillis();
         ScheduledPruning pruning = new ScheduledPruning(root, retention, interval);
-        ScheduledFuture<?> unused = pruning.thread.scheduleWithFixedDelay(
+        ScheduledFuture<?> _ = pruning.thread.scheduleWithFixedDelay(
                 pruning::run, ThreadLocalRandom.current().nextLong(millis), millis, TimeUnit.MILLISECONDS);
         return pruning;
     }
@@ -125,7 +125,7 @@ public final class ScheduledPruning implements AutoCloseable {
     public void close() {
         thread.shutdownNow();
         try {
-            boolean unused = thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            boolean _ = thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

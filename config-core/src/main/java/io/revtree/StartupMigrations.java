@@ -44,7 +44,7 @@ final class StartupMigrations {
         });
         for (NamedMigrations group : groups) {
             if (!branch.head().schema().tree().migrations().names().containsAll(names())) {
-                Commit unused = branch.migrationCommit(group, nodes -> {}).submitAndLog();
+                Commit _ = branch.migrationCommit(group, nodes -> {}).submitAndLog();
             }
         }
     }

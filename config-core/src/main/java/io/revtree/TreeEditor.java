@@ -99,7 +99,7 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
             }
             return old.replacedBy(value);
         };
-        Message unused = compute(at, field, change, strict);
+        Message _ = compute(at, field, change, strict);
     }
 
     @Override

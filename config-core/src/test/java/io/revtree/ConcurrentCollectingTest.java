@@ -170,7 +170,7 @@ class ConcurrentCollectingTest {
     static {
         try (KvStore store = Sample.store();
                 ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
-            ConfigRoot unused = fill(root);
+            ConfigRoot _ = fill(root);
             BLOBS = store.readBlobs(store.scanBlobs().toList());
             REFS = store.listRefs("");
         }
@@ -353,7 +353,7 @@ class ConcurrentCollectingTest {
                             transaction.require("/adapters/1");
                             assertThat(root.log().count()).isPositive();
                             transaction.add("/adapters", large("gone", "1"));
-                            Commit unused = transaction.commit();
+                            Commit _ = transaction.commit();
                         }
                     },
                     root -> assertThat(version(root, "gone")).isEqualTo("1")));
@@ -490,7 +490,7 @@ class ConcurrentCollectingTest {
                     theirs.prune(LATEST);
                     goOn.countDown();
                     try {
-                        Collected unused = collected.get();
+                        Collected _ = collected.get();
                     } catch (ExecutionException e) {
                         assertThat(e).hasCauseInstanceOf(ContentionException.class);
                     } catch (InterruptedException e) {

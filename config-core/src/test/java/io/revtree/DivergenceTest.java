@@ -53,7 +53,7 @@ class DivergenceTest {
         for (int step = 0; step < 60; step++) {
             ConfigBranch branch = branches.get(random.nextInt(3));
             if (random.nextInt(3) == 0) {
-                var unused = branch.merge(branches.get(random.nextInt(3)).name());
+                var _ = branch.merge(branches.get(random.nextInt(3)).name());
             } else {
                 commit(branch);
             }
@@ -68,7 +68,7 @@ class DivergenceTest {
 
     @Test
     void aLongHistoryEndsTheCountAndOnlyAKnownAncestorIsMerged() {
-        var unused = root.branch("idle", "main");
+        var _ = root.branch("idle", "main");
         commit(root.branch("open", "main"));
         for (int i = 0; i < Divergence.COUNTED_MAX + 5; i++) {
             commit(root);

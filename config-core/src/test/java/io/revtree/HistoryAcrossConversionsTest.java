@@ -201,7 +201,7 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
 
         assertThatThrownBy(() -> root.prepareRevert(List.of("main", "main~1"), conflict -> MergeChoice.LEAVE))
                 .hasMessageContaining(root.at("main~1").commit().id() + " contains a migration");
-        var unused = root.prepareRevert(List.of("main~3", "main", "main~2"), conflict -> MergeChoice.LEAVE)
+        var _ = root.prepareRevert(List.of("main~3", "main", "main~2"), conflict -> MergeChoice.LEAVE)
                 .submit();
 
         assertThat(root.getField("/devs/b", "legacy").value()).isEqualTo("y");
@@ -316,7 +316,7 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
     void aHookSeesTheEditsThatAMergeBringsAndNoConversion() {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         for (String path : List.of("/devs/a", "/devs/b")) {
-            Registration unused = root.proxy(path).before(ChangeKind.UPDATE, change -> seen.add(change.path()));
+            Registration _ = root.proxy(path).before(ChangeKind.UPDATE, change -> seen.add(change.path()));
         }
         old.migrate(MIGRATION);
         old.setField("/devs/b", "mtu", 1);

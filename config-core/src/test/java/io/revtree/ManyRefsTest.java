@@ -203,7 +203,7 @@ class ManyRefsTest {
                         .load();
                 ConfigRoot other = ConfigRoot.load(STORE)) {
             for (int i = 0; i < BRANCHES; i++) {
-                var unused = root.branch("topic" + i).watch("/adapters/3", event -> events.release());
+                var _ = root.branch("topic" + i).watch("/adapters/3", event -> events.release());
             }
             listings.drainPermits();
             headReads.set(0);

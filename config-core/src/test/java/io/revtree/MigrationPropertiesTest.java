@@ -413,7 +413,7 @@ class MigrationPropertiesTest {
         try (Case test = new Case(seed)) {
             for (Migration migration : test.chain) {
                 PreparedMigration early = test.root.prepareMigration(migration, nodes -> {});
-                Map<String, Long> unused = early.lostValues();
+                Map<String, Long> _ = early.lostValues();
                 test.edit(test.root);
                 Message content = test.root.getDeep("/");
 

@@ -201,7 +201,7 @@ class RegionPropertiesTest {
                 Message part = visible(child, path + "/" + field.getName() + key, patterns);
                 if (part != null) {
                     exists = true;
-                    var unused = field.isRepeated() ? shown.addRepeatedField(field, part) : shown.setField(field, part);
+                    var _ = field.isRepeated() ? shown.addRepeatedField(field, part) : shown.setField(field, part);
                 }
             }
         }

@@ -129,7 +129,7 @@ class SchemaOfEachStateTest {
     @Test
     void aListenerHearsOfFieldsAndChildrenThatAreNewerThanItself() throws InterruptedException {
         BlockingQueue<ConfigEvent> events = new LinkedBlockingQueue<>();
-        try (Registration unused = root.watch("/**", events::add)) {
+        try (Registration _ = root.watch("/**", events::add)) {
             growOn("main");
 
             List<ConfigChange> changes = ((Committed) events.take()).changes();
@@ -143,7 +143,7 @@ class SchemaOfEachStateTest {
         BlockingQueue<ConfigEvent> events = new LinkedBlockingQueue<>();
         List<String> hooked = new ArrayList<>();
         Schema renamed = grown("services", "n", "string owner = 20");
-        try (Registration unused = root.watch("/svcs/*", events::add);
+        try (Registration _ = root.watch("/svcs/*", events::add);
                 Registration unusedHook =
                         root.proxy("/svcs/a").before(ChangeKind.UPDATE, change -> hooked.add(change.path()))) {
             elsewhere("main", renamed, other -> {});
@@ -266,7 +266,7 @@ class SchemaOfEachStateTest {
         root.update("/svcs/a", svc(FIRST, "{'id':'a','n':5}"));
         List<String> hooked = new ArrayList<>();
 
-        try (Registration unused =
+        try (Registration _ =
                 root.proxy("/svcs/a").before(ChangeKind.UPDATE, change -> hooked.add(json(change.after())))) {
             assertThat(paths(root.previewMerge("other").changes())).containsExactly("/svcs/a", "/svcs/a/ports/80");
             root.merge("other");

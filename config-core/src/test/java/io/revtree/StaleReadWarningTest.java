@@ -113,7 +113,7 @@ class StaleReadWarningTest {
                 ConfigRoot steady = builder(shared).follow(false).load();
                 ConfigRoot following = builder(shared).follow(true).load();
                 ConfigRoot watching = builder(shared).load()) {
-            Registration unused = watching.watch("/adapters/*", event -> {});
+            Registration _ = watching.watch("/adapters/*", event -> {});
             pass(600);
 
             Stream.of(alone, steady, following, watching).forEach(root -> root.get("/"));

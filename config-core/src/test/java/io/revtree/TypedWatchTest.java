@@ -52,7 +52,7 @@ class TypedWatchTest {
 
     @Test
     void theStateComesFirstAndThenEachCommit() throws InterruptedException {
-        Registration unused = root.watchState(ALL_PORTS, events::add);
+        Registration _ = root.watchState(ALL_PORTS, events::add);
         root.transactVoid(tx -> {
             tx.update(PORTS.child(1), port(1, "up"));
             tx.add(PORTS, port(2, ""));
@@ -79,7 +79,7 @@ class TypedWatchTest {
         root.add(PORTS, port(2, ""));
         root.update(PORTS.child(1), port(1, "up"));
 
-        Registration unused = root.watch(PORTS.child(1), seen, events::add);
+        Registration _ = root.watch(PORTS.child(1), seen, events::add);
 
         assertThat(events.take().changes()).containsExactly(change(PORTS.child(1), port(1, ""), port(1, "up")));
     }
@@ -103,7 +103,7 @@ class TypedWatchTest {
     void aProxyReportsPathsThatItTakesItself() throws InterruptedException {
         ContainerPath<Port> ports = ContainerPath.of("/ports", Port.class);
         try (ConfigProxy device = root.proxy(DEVICES.child("a/1"))) {
-            Registration unused = device.watchState(ports.each(), events::add);
+            Registration _ = device.watchState(ports.each(), events::add);
             device.add(ports, port(2, ""));
 
             assertThat(events.take().changes()).containsExactly(change(ports.child(1), null, port(1, "")));
@@ -118,7 +118,7 @@ class TypedWatchTest {
         Note b = Sample.note("b");
         BlockingQueue<TypedEvent<Note>> all = new LinkedBlockingQueue<>();
         BlockingQueue<TypedEvent<Note>> second = new LinkedBlockingQueue<>();
-        Registration unused = root.watch(notes.each(), all::add);
+        Registration _ = root.watch(notes.each(), all::add);
         Registration unusedToo = root.watch(notes.child(1), second::add);
 
         root.add(notes, a);
@@ -143,7 +143,7 @@ class TypedWatchTest {
         BlockingQueue<TypedEvent<Cluster>> seen = new LinkedBlockingQueue<>();
         try (KvStore other = Sample.store();
                 ConfigRoot tree = ConfigRoot.builder(other, schema).create(Bootstrap.getDefaultInstance())) {
-            Registration unused = tree.watch(clusters.each(), seen::add);
+            Registration _ = tree.watch(clusters.each(), seen::add);
             tree.add(
                     clusters,
                     own.toBuilder().addEndpoints(Endpoint.getDefaultInstance()).build());

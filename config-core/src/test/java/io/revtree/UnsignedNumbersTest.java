@@ -64,7 +64,7 @@ class UnsignedNumbersTest {
         Object ip = type.endsWith("32") ? (Object) (int) signed : (Object) signed;
         try (ConfigRoot root = withPeer(peers(type, key), ip)) {
             BlockingQueue<ConfigEvent> events = new LinkedBlockingQueue<>();
-            Registration unused = root.watch(path, events::add);
+            Registration _ = root.watch(path, events::add);
 
             root.setField(path, "label", "edge");
 

@@ -190,7 +190,7 @@ class WatchThreadsTest {
     @Test
     void aCommitPrunedBeforeItsDeliveryIsNotReportedAsDamage() {
         for (int i = 0; i < 5; i++) {
-            Commit unused = version("3", "v" + i);
+            Commit _ = version("3", "v" + i);
         }
         Commit kept = root.tag("kept", "main~4");
         root.prune(Retention.lastCommits(2).grace(Duration.ZERO));

@@ -60,7 +60,7 @@ final class BusyWriter implements AutoCloseable {
         this.transacts = transacts;
 
         for (int i = 0; i < UNITS.count(); i++) {
-            var unused = root.get(UNITS.path(i)); // a process that has run for a while has the tree in its cache
+            var _ = root.get(UNITS.path(i)); // a process that has run for a while has the tree in its cache
         }
     }
 

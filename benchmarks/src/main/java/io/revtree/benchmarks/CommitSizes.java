@@ -118,7 +118,7 @@ public final class CommitSizes {
     }
 
     private static void put(ServerClient server, Unit unit) {
-        var unused = server.head(null)
+        var _ = server.head(null)
                 .write(
                         Write.Edits.of(new Edit.Put(PATH, unit, false)),
                         new WriteOptions(null, false, null, Choices.NONE, 0, null));
@@ -149,7 +149,7 @@ public final class CommitSizes {
     }
 
     private void print(String title, Way... ways) {
-        var unused = measure(WARMUP_COMMITS, 2, ways);
+        var _ = measure(WARMUP_COMMITS, 2, ways);
         System.out.printf("%n%s%n%n", title);
         System.out.println("| KB | way | lower quartile, ms | median | upper quartile | longest | 40 ms or more |");
         System.out.println("|---|---|---|---|---|---|---|");

@@ -52,7 +52,7 @@ final class EngineStore implements AutoCloseable {
         KvStore store = KvStores.open(url);
         try {
             // The raw client needs the tables, which the first write creates.
-            boolean unused = store.compareAndSetRef("absent", new byte[1], null);
+            boolean _ = store.compareAndSetRef("absent", new byte[1], null);
             return new EngineStore(url, tree, RawStore.open(StoreUrl.parse(url), tree), store);
         } catch (RuntimeException e) {
             store.close();

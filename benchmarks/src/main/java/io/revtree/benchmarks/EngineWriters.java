@@ -76,7 +76,7 @@ public class EngineWriters extends SideBySide {
 
     private static void measure(List<Process> processes, int threads, Shares shares, United united) throws IOException {
         for (int i = 0; i < WARMUP_BLOCKS; i++) {
-            List<Tally> unused = block(processes, threads);
+            List<Tally> _ = block(processes, threads);
         }
         List<Tally> alone = new ArrayList<>();
         List<Tally> inOne = new ArrayList<>();

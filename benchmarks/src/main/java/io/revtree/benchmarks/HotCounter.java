@@ -76,7 +76,7 @@ public class HotCounter extends SideBySide {
                     .start();
             try {
                 var lines = second.inputReader().lines().iterator();
-                String unused = lines.next(); // it has opened the tree
+                String _ = lines.next(); // it has opened the tree
                 measure(root, THREADS / 2, () -> inThread(() -> Tally.parse(lines.next())), waits);
             } finally {
                 second.destroyForcibly();

@@ -240,7 +240,7 @@ public class Migrations extends SideBySide {
         try (ConfigRoot root = ConfigRoot.load(counting)) {
             var state = root.head();
             read.set(0);
-            var unused = state.blame("/lines/" + id(0));
+            var _ = state.blame("/lines/" + id(0));
             return read.get();
         }
     }

@@ -176,7 +176,7 @@ final class RawConsul implements RawStore {
 
     @Override
     public void close() {
-        String unused = call(request("kv/" + tree + "?recurse").DELETE());
+        String _ = call(request("kv/" + tree + "?recurse").DELETE());
         threads.shutdown();
     }
 }

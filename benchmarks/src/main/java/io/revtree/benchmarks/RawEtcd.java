@@ -166,7 +166,7 @@ final class RawEtcd implements RawStore {
                         .build())
                 .getHeader()
                 .getRevision();
-        var unused = stub.compact(
+        var _ = stub.compact(
                 CompactionRequest.newBuilder().setRevision(revision).build());
         channel.shutdownNow();
     }

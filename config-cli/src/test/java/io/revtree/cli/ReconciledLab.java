@@ -75,7 +75,7 @@ abstract class ReconciledLab {
     void createTree(@TempDir Path shared) {
         common = shared;
         CommandLineRun first = new CommandLineRun(common);
-        Keyring unused = Keyring.generate(Path.of(key()));
+        Keyring _ = Keyring.generate(Path.of(key()));
         first.run(
                         "init",
                         "--root",
@@ -100,7 +100,7 @@ abstract class ReconciledLab {
     void open(String url) {
         store = KvStores.open(url);
         try (KvStore first = KvStores.open("rocksdb:" + common.resolve("store") + "?readonly=true")) {
-            var unused = ConfigRoot.copy(first, store, progress -> {});
+            var _ = ConfigRoot.copy(first, store, progress -> {});
         }
         root = ConfigRoot.load(store);
         cli = new CommandLineRun(folder).with("REVTREE_STORE", url).with("PATH", System.getenv("PATH"));

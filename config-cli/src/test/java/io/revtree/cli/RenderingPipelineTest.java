@@ -74,7 +74,7 @@ class RenderingPipelineTest extends AnsibleLab {
 
     private void onMain(String... arguments) {
         revtree(arguments);
-        var unused = root.refresh();
+        var _ = root.refresh();
     }
 
     private void asAnna(String command) {

@@ -80,7 +80,7 @@ class SecretRemovalTest {
     void theStepsOfTheManualRemoveAllPlainSecretsAndKeepTheStates() throws IOException {
         try (KvStore store = KvStores.open(url("inventory"));
                 ConfigRoot root = ConfigRoot.load(store)) {
-            var unused = root.pin("main", Duration.ofDays(1));
+            var _ = root.pin("main", Duration.ofDays(1));
             Message network = root.get("/");
             var name = network.getDescriptorForType().findFieldByName("operator");
             for (int i = 0; i < INDEXED_COMMITS; i++) {

@@ -37,7 +37,7 @@ final class ServedStore implements AutoCloseable {
     ServedStore(CommandLineRun shell, @Nullable Path access) throws IOException {
         folder = shell.store().resolveSibling("");
         tokens = new TokenFile(folder.resolve("tokens"));
-        String unused = tokens.add("nobody", Role.READ); // a server needs a token to start
+        String _ = tokens.add("nobody", Role.READ); // a server needs a token to start
         store = KvStores.open("rocksdb:" + shell.store());
         Path key = folder.resolve("key");
         ConfigRoot.Builder tree = ConfigRoot.builder(store);

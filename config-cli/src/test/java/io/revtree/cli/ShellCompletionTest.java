@@ -133,7 +133,7 @@ class ShellCompletionTest {
     void zshCompletesCommandsOptionsBranchesAndPaths() throws Exception {
         revtree.file(".zshrc", "autoload -U compinit\ncompinit -u -D\n. ./completion\n");
         try (ShellSession shell = start("zsh", "zsh -d -i");
-                Closeable unused = completeHere()) {
+                Closeable _ = completeHere()) {
             completesEverything(shell);
         }
     }
@@ -143,7 +143,7 @@ class ShellCompletionTest {
     void fishCompletesCommandsOptionsBranchesAndPaths() throws Exception {
         revtree.file("prompt.fish", "function fish_prompt; echo -n '" + ShellSession.PROMPT + "'; end\n");
         try (ShellSession shell = start("fish", "fish --no-config -C '. ./prompt.fish; . ./completion' -i");
-                Closeable unused = completeHere()) {
+                Closeable _ = completeHere()) {
             completesEverything(shell);
         }
     }

@@ -57,7 +57,7 @@ class StartScriptIT {
         archive = folder.resolve(JAR + ".jsa");
         list = folder.resolve(JAR + ".jsa.files");
         try (WatchService changes = folder.getFileSystem().newWatchService()) {
-            WatchKey unused =
+            WatchKey _ =
                     Objects.requireNonNull(jar.getParent()).register(changes, StandardWatchEventKinds.ENTRY_DELETE);
             printVersion("");
             assertThat(archive.resolveSibling("revtree.jar.jsa.new"))

@@ -42,7 +42,7 @@ final class Evidence {
 
     /** Returns the contents of a place by names that tell their origin. */
     synchronized Map<String, byte[]> at(Place place) {
-        return contents.computeIfAbsent(place, unused -> new LinkedHashMap<>());
+        return contents.computeIfAbsent(place, _ -> new LinkedHashMap<>());
     }
 
     synchronized void add(Place place, String origin, byte[] content) {

@@ -30,7 +30,7 @@ final class FinestLog implements AutoCloseable {
     private final Map<String, String> properties = new HashMap<>();
 
     FinestLog() throws ReflectiveOperationException {
-        Logger unused = LoggerFactory.getLogger(Reconciler.class); // Other tests need its own level afterwards.
+        Logger _ = LoggerFactory.getLogger(Reconciler.class); // Other tests need its own level afterwards.
         for (Logger logger : ownLoggers()) {
             levels.put(logger, level(logger).getInt(logger));
             level(logger).setInt(logger, LocationAwareLogger.TRACE_INT);

@@ -93,7 +93,7 @@ final class Tour {
                         .observer(new RevtreeMetrics(metrics))
                         .check(Tour::veto)
                         .load()) {
-            Registration unused = root.watch("/**", event -> evidence.add(Place.EVENTS, "listener", event.toString()));
+            Registration _ = root.watch("/**", event -> evidence.add(Place.EVENTS, "listener", event.toString()));
             serve(root, metrics, first);
             root.log()
                     .forEach(commit ->
@@ -223,7 +223,7 @@ final class Tour {
             if (fate == Fate.CONFLICTING) {
                 other.accept(attempt.path());
             }
-            String unused = evidence.takeRecent();
+            String _ = evidence.takeRecent();
             boolean isAccepted = door.write().test(attempt);
             String answer = evidence.takeRecent();
             assertThat(isAccepted)

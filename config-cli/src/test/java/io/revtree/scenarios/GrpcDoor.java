@@ -383,7 +383,7 @@ final class GrpcDoor implements ApiDoor {
             JsonFormat.parser().usingTypeRegistry(types).merge(new Gson().toJson(request), message);
             Iterator<Message> answers =
                     ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, message.build());
-            boolean unused = answers.hasNext(); // A refusal arrives in place of the first answer.
+            boolean _ = answers.hasNext(); // A refusal arrives in place of the first answer.
             return Streams.stream(answers);
         } catch (StatusRuntimeException e) {
             throw refusal(e, types);

@@ -56,7 +56,7 @@ class ProposalScenarioTest extends Scenarios {
             assertThatThrownBy(() -> door.write(revert)).hasMessageContaining("propos");
         }
 
-        Outcome unused = door.write(revert.propose());
+        Outcome _ = door.write(revert.propose());
 
         assertThat(summaries(false)).containsExactly("2 open anna main: back");
         as("ben").approve(2, change(2));

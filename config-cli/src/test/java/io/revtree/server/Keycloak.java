@@ -118,7 +118,7 @@ final class Keycloak implements AutoCloseable {
                 .getAsJsonObject()
                 .get("access_token")
                 .getAsString();
-        String unused = post(
+        String _ = post(
                 HttpRequest.newBuilder(URI.create(url + "/admin/realms/corp" + path))
                         .header("Content-Type", "application/json")
                         .header("Authorization", "Bearer " + token),
@@ -145,6 +145,6 @@ final class Keycloak implements AutoCloseable {
         Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList()
                 .forEach(ProcessHandle::destroyForcibly);
-        Process unused = process.onExit().join();
+        Process _ = process.onExit().join();
     }
 }

@@ -121,7 +121,7 @@ final class SecretHistory {
 
     private boolean isPruned(Upgrade upgrade) {
         try {
-            ConfigSnapshot unused = product.root().at(upgrade.commit + "~1");
+            ConfigSnapshot _ = product.root().at(upgrade.commit + "~1");
             return false;
         } catch (RevisionNotFoundException e) {
             return true;

@@ -92,6 +92,6 @@ final class LiveBody implements Flow.Subscriber<List<ByteBuffer>>, AutoCloseable
         synchronized (this) {
             onComplete();
         }
-        var unused = subscription.thenAccept(Flow.Subscription::cancel);
+        var _ = subscription.thenAccept(Flow.Subscription::cancel);
     }
 }

@@ -107,7 +107,7 @@ final class LiveConnector {
             head.complete(begun);
             return BodySubscribers.fromSubscriber(body.apply(begun));
         });
-        var unused = exchange.exceptionally(fault -> {
+        var _ = exchange.exceptionally(fault -> {
             head.completeExceptionally(fault);
             return null;
         });

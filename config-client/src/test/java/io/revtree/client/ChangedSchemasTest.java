@@ -269,6 +269,6 @@ class ChangedSchemasTest {
         try (ConfigRoot program = ConfigRoot.builder(mall.store, newer).load()) {
             program.upgradeSchema("rename");
         }
-        var unused = mall.root.refresh();
+        var _ = mall.root.refresh();
     }
 }

@@ -141,7 +141,7 @@ public final class ProposalRecords implements Workflow {
      * @throws LimitExceededException if too many are open
      */
     public Entry add(Entry proposal) {
-        List<Entry> unused = list(); // dead drafts and landed proposals do not count
+        List<Entry> _ = list(); // dead drafts and landed proposals do not count
         return entries.add(SystemCalls.random(), (all, lastId) -> {
             checkRoom(all, proposal.getProposer());
             Entry.Builder next = proposal.toBuilder().setTime(repository.now());
@@ -273,7 +273,7 @@ public final class ProposalRecords implements Workflow {
             for (Entry stored : entries.all()) {
                 Entry entry = landings.settle(stored);
                 if (entry != null && entry.getCommit().equals(commit.id().toString())) {
-                    Entry unused = entries.change(
+                    Entry _ = entries.change(
                             entry, old -> old.toBuilder().setReason(ROLLED_BACK).build());
                 }
             }
@@ -291,7 +291,7 @@ public final class ProposalRecords implements Workflow {
     @Override
     public void beforePrune() {
         try {
-            List<Entry> unused = list();
+            List<Entry> _ = list();
             if (areSupported()) {
                 comments.removeOrphans();
             }
@@ -334,7 +334,7 @@ public final class ProposalRecords implements Workflow {
         if (now.getState() == Entry.State.ABANDONED) {
             entries.remove(now);
         } else {
-            Entry unused =
+            Entry _ =
                     entries.change(now, old -> old.toBuilder().clearOwnsBranch().build());
         }
     }

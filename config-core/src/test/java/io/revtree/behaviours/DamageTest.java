@@ -211,7 +211,7 @@ class DamageTest {
                 }
                 root.branch("side", "main~10").remove("/adapters/3");
                 root.tag("tagged", "main~20");
-                Registration unused = root.pin("main~25", Duration.ofDays(1));
+                Registration _ = root.pin("main~25", Duration.ofDays(1));
                 root.tag("deleted", "main~30");
                 List<Commit> named = Stream.of("main~20", "main~25", "main~30")
                         .map(revision -> root.at(revision).commit())

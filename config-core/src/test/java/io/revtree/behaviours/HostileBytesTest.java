@@ -205,7 +205,7 @@ class HostileBytesTest {
             }
             root.tag("moved", "main~3");
             root.tag("moved", "main~6");
-            Registration unused = root.pin("main~8", Duration.ofDays(1));
+            Registration _ = root.pin("main~8", Duration.ofDays(1));
             root.prune(Retention.lastCommits(2));
             root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
             root.collectGarbage();

@@ -195,7 +195,7 @@ class ProcessFaultsTest extends TreeTestBase {
         Thread cleaner = new Thread(() -> {
             while (fault.get() == null) {
                 try {
-                    Commit unused = changes(root, "round " + rounds);
+                    Commit _ = changes(root, "round " + rounds);
                 } catch (StoreException e) {
                     // the thread that cleans checks the exception below
                 }

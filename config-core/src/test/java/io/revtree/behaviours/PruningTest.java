@@ -358,7 +358,7 @@ class PruningTest extends TreeTestBase {
         ConfigRoot root = commits(4);
         String old = root.at("main~2").commit().id().toString();
         Voltha then = root.at(old).getDeep("/", Voltha.class);
-        Registration unused = root.pin("main~2", Duration.ofMinutes(30));
+        Registration _ = root.pin("main~2", Duration.ofMinutes(30));
         try (ConfigRoot later = after(Duration.ofMinutes(20))) {
             later.prune(LATEST);
             later.collectGarbage();

@@ -182,7 +182,7 @@ class VerificationTest extends TreeTestBase {
     @Test
     void aPrunedTreeCanBeRepaired() {
         ConfigRoot root = createTree();
-        Registration unused = root.pin("main~9", Duration.ofDays(1));
+        Registration _ = root.pin("main~9", Duration.ofDays(1));
         root.prune(Retention.lastCommits(3).grace(Duration.ZERO));
         root.collectGarbage();
         List<Commit> log = root.log().toList();

@@ -266,7 +266,7 @@ class WrongFormTest {
             try (ConfigTransaction transaction = root.begin()) {
                 transaction.author("a".repeat(CommitObject.AUTHOR_BYTES_MAX));
                 transaction.remove("/adapters/1");
-                Commit unused = transaction.commit();
+                Commit _ = transaction.commit();
             }
             assertThat(ConfigRoot.verify(store).faults()).isEmpty();
 

@@ -377,7 +377,7 @@ public final class Writer {
     private Outcome.Kind lookUpOutcome(ConfigBranch branch, Request request) {
         try {
             if (request.id() != null && root.landed(request.id())) {
-                ConfigSnapshot unused = branch.refresh();
+                ConfigSnapshot _ = branch.refresh();
                 return Outcome.Kind.DONE;
             }
             return Outcome.Kind.UNKNOWN;

@@ -155,9 +155,9 @@ final class Audit {
     /** Checks that a collection after all grace periods leaves exactly what refs reach. */
     private void checkCollected(KvStore store, ConfigRoot root) {
         if (plan.cleaning()) {
-            Object unused = root.prune(Retention.lastCommits(2).grace(Duration.ZERO));
+            Object _ = root.prune(Retention.lastCommits(2).grace(Duration.ZERO));
         }
-        Object unused = root.collectGarbage();
+        Object _ = root.collectGarbage();
         assertThat(store.listRefs(""))
                 .as("%s: refs after a collection", what)
                 .allSatisfy((ref, value) ->

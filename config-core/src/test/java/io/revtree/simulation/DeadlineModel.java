@@ -116,7 +116,7 @@ final class DeadlineModel {
         this.observer = observer;
         observer.branches().forEach((branch, head) -> {
             ExpectedAdapters content = new ExpectedAdapters(simulation::reached);
-            boolean unused = content.changed(head.id(), nodesAt(head));
+            boolean _ = content.changed(head.id(), nodesAt(head));
             contents.put(branch, content);
             sequences.put(branch, head.sequence());
             mergeable.put(head.id(), branch);

@@ -142,7 +142,7 @@ final class DeadlineProcess extends SimulatedProcess {
     }
 
     void veto() {
-        var unused = insist(() -> root().proxy("/adapters/" + GUARDED).before(ChangeKind.UPDATE, change -> {
+        var _ = insist(() -> root().proxy("/adapters/" + GUARDED).before(ChangeKind.UPDATE, change -> {
             throw new IllegalStateException(VETO);
         }));
         vetoes = true;
@@ -154,7 +154,7 @@ final class DeadlineProcess extends SimulatedProcess {
     }
 
     void keepDeadlines() {
-        var unused = insist(root()::keepDeadlines);
+        var _ = insist(root()::keepDeadlines);
         keepsSince = scheduler.now();
         simulation.note("keeps deadlines");
     }
@@ -206,7 +206,7 @@ final class DeadlineProcess extends SimulatedProcess {
 
     void write() {
         ConfigBranch branch = random.nextInt(6) == 0 ? root().branch(DeadlineSimulation.LAB) : root();
-        var unused = branch.refresh();
+        var _ = branch.refresh();
         Duration within = random.nextInt(5) < 3 ? Duration.ofSeconds(1 + random.nextInt(12)) : null;
         switch (random.nextInt(10)) {
             case 0 -> merge();
@@ -276,7 +276,7 @@ final class DeadlineProcess extends SimulatedProcess {
         if (feature != null) {
             commit(root(), Duration.ofSeconds(4 + random.nextInt(12)), (target, request) -> {
                 request.merges = feature;
-                var unused = target.merge(feature);
+                var _ = target.merge(feature);
             });
             if (random.nextInt(3) == 0) {
                 simulation.note("deletes " + feature);
@@ -382,16 +382,16 @@ final class DeadlineProcess extends SimulatedProcess {
 
     void settle() {
         simulation.note("settles");
-        var unused = root().confirmations().settle();
+        var _ = root().confirmations().settle();
     }
 
     void clean() {
         if (random.nextBoolean()) {
             simulation.note("prunes");
-            var unused = root().prune(Retention.lastCommits(1).grace(Duration.ZERO));
+            var _ = root().prune(Retention.lastCommits(1).grace(Duration.ZERO));
         }
         simulation.note("collects");
-        var unused = root().collectGarbage();
+        var _ = root().collectGarbage();
     }
 
     private <T> T any(List<T> choices) {

@@ -118,7 +118,7 @@ final class DeadlineSimulation {
         SimulatedProcess process = new SimulatedProcess("conductor", scheduler, 0);
         try (ConfigRoot root =
                 settings(new SimulatedStore(state, scheduler, faults(process))).create(TREE)) {
-            var unused = root.branch(LAB, MAIN);
+            var _ = root.branch(LAB, MAIN);
             FEATURES.forEach(name -> root.branch(name, MAIN).setField("/adapters/" + name, "vendor", "merged"));
         }
         ConfigRoot observer = settings(new InstantStore(state)).load(TREE);
@@ -209,7 +209,7 @@ final class DeadlineSimulation {
     /** Starts a process that does one task. */
     void inNewProcess(String role, Consumer<DeadlineProcess> task) {
         if (isStormy) {
-            var unused = start(role, anySkew(), process -> {
+            var _ = start(role, anySkew(), process -> {
                 process.attempt(() -> task.accept(process));
                 process.close();
             });

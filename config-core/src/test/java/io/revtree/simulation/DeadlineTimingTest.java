@@ -79,7 +79,7 @@ class DeadlineTimingTest {
         }
 
         Program keeping() {
-            var unused = root.keepDeadlines();
+            var _ = root.keepDeadlines();
             pass(ofSeconds(2));
             return this;
         }
@@ -158,7 +158,7 @@ class DeadlineTimingTest {
         simulate(() -> {
             Program maker = new Program(ZERO).commit(ofMinutes(1));
             pass(ofSeconds(30));
-            var unused = new Program(ofHours(hours)).root.confirmations().extend("main", ofMinutes(1));
+            var _ = new Program(ofHours(hours)).root.confirmations().extend("main", ofMinutes(1));
             maker.seesTheChangeGoAfter(ofSeconds(90));
         });
     }
@@ -214,7 +214,7 @@ class DeadlineTimingTest {
             new Program(ZERO).commit(ofSeconds(1)).commitTime = ofSeconds(20);
             Program vetoing = new Program(ZERO);
             String id = vetoing.root.head().commit().id().toString();
-            var unused = vetoing.root.proxy(NODE).before(ChangeKind.UPDATE, change -> {
+            var _ = vetoing.root.proxy(NODE).before(ChangeKind.UPDATE, change -> {
                 throw new IllegalStateException("frozen");
             });
             pass(ofSeconds(2));

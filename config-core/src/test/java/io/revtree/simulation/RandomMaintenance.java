@@ -56,7 +56,7 @@ final class RandomMaintenance {
                 case 8, 9 -> prune();
                 default -> {
                     note("collects");
-                    Object unused = root.collectGarbage();
+                    Object _ = root.collectGarbage();
                 }
             }
         } catch (StoreUnavailableException | UnknownOutcomeException | ContentionException e) {
@@ -100,7 +100,7 @@ final class RandomMaintenance {
         CommitId commit = some();
         note("sets " + tag + " to " + commit);
         expectedRefs.tagging(tag, commit);
-        Commit unused = root.tag(tag, commit.toString());
+        Commit _ = root.tag(tag, commit.toString());
         expectedRefs.tagged(tag, commit);
     }
 
@@ -110,7 +110,7 @@ final class RandomMaintenance {
         Registration pin = root.pin(commit.toString(), Duration.ofMinutes(1));
         simulation.scheduler().rest(random.nextLong(REST_NANOS_MAX));
         try {
-            Object unused = root.at(commit.toString()).getDeep("/");
+            Object _ = root.at(commit.toString()).getDeep("/");
         } catch (PrunedRevisionException e) {
             throw new AssertionError("what is pinned was pruned", e);
         }
@@ -159,6 +159,6 @@ final class RandomMaintenance {
         int kept = 1 + random.nextInt(KEPT_MAX);
         note("prunes to " + kept);
         expectedRefs.pruning(kept);
-        Object unused = root.prune(Retention.lastCommits(kept).grace(anyGrace()));
+        Object _ = root.prune(Retention.lastCommits(kept).grace(anyGrace()));
     }
 }

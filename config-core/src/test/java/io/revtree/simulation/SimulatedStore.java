@@ -68,7 +68,7 @@ class SimulatedStore implements KvStore {
     public void writeBlobs(Map<BlobId, byte[]> blobs) {
         limits().check(blobs);
         Map<BlobId, byte[]> sorted = new TreeMap<>(blobs);
-        boolean unused = write(
+        boolean _ = write(
                 "writeBlobs",
                 named(sorted.keySet()),
                 () -> {
@@ -87,7 +87,7 @@ class SimulatedStore implements KvStore {
     @Override
     public void deleteBlobs(Collection<BlobId> ids, StoreMoment before) {
         List<BlobId> sorted = sorted(ids);
-        boolean unused = write(
+        boolean _ = write(
                 "deleteBlobs",
                 named(sorted),
                 () -> {
@@ -188,7 +188,7 @@ class SimulatedStore implements KvStore {
             if (!written) {
                 writeAtOnce(blobs, asOf());
             }
-            boolean unused = moveRef(ref, expected, next);
+            boolean _ = moveRef(ref, expected, next);
         };
     }
 
@@ -215,7 +215,7 @@ class SimulatedStore implements KvStore {
     }
 
     void delete(BlobId id, StoreMoment before) {
-        boolean unused = state.delete(id, before.value());
+        boolean _ = state.delete(id, before.value());
     }
 
     boolean moveRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {

@@ -125,7 +125,7 @@ final class Simulation {
 
     /** Checks after each change that everything reachable from valid refs exists. */
     private void checkWhole(SimulatedState now) {
-        Set<BlobId> unused = reach.of(now.refs(), false, now::blob);
+        Set<BlobId> _ = reach.of(now.refs(), false, now::blob);
     }
 
     private Instant now() {

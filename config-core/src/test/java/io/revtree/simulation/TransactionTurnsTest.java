@@ -235,7 +235,7 @@ class TransactionTurnsTest {
     void anInterruptEndsTheWaitForATurn() throws Exception {
         simulate(() -> {
             ConfigRoot root = newProcess();
-            Writer unused = new Writer(root, HOT, Duration.ZERO);
+            Writer _ = new Writer(root, HOT, Duration.ZERO);
             Map<Thread, Integer> runs = new LinkedHashMap<>();
             List<CommitWithdrawnException> withdrawn = new ArrayList<>();
             for (int i = 0; i < 3; i++) {

@@ -78,7 +78,7 @@ final class Call {
         try {
             thread = workers.execute(this::run);
         } catch (OutOfMemoryError e) {
-            boolean unused = end(null, e);
+            boolean _ = end(null, e);
         }
     }
 
@@ -123,7 +123,7 @@ final class Call {
 
     /** Interrupts the call through no fault of its device. */
     void abandon() {
-        boolean unused = interrupt(Phase.ABANDONED);
+        boolean _ = interrupt(Phase.ABANDONED);
     }
 
     private boolean interrupt(Phase next) {

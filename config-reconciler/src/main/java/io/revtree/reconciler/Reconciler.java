@@ -485,7 +485,7 @@ public final class Reconciler implements AutoCloseable {
                         "an agent finds its target by path, so a reconciler for agents takes no identity field");
             }
             AgentSettings agents = new AgentSettings(reads, readsReferences, isSealed, limits());
-            Ledger unused = register(policy, agents);
+            Ledger _ = register(policy, agents);
         }
 
         private Ledger register(InstanceOptions options, @Nullable AgentSettings agents) {

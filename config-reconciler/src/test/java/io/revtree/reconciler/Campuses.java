@@ -182,7 +182,7 @@ abstract class Campuses {
     /** Commits a change, and checks the number of its targets before and afterwards. */
     static void commitReaching(int targets, ConfigRoot root, Function<ConfigBranch, PreparedCommit> change) {
         assertThat(reach(root, Region.ALL, change)).containsExactly(new Reach("push", targets, 0, 0, 0, false, false));
-        var unused = change.apply(root).submit();
+        var _ = change.apply(root).submit();
         assertThat(own(root, Region.ALL, "main").targets()).isEqualTo(targets);
     }
 

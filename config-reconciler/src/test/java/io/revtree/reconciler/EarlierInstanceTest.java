@@ -81,7 +81,7 @@ class EarlierInstanceTest extends Campuses {
         arrived(root);
         destinations.clear();
 
-        var unused = root.prepareRevert(List.of("main~1", "main"), conflict -> MergeChoice.LEAVE)
+        var _ = root.prepareRevert(List.of("main~1", "main"), conflict -> MergeChoice.LEAVE)
                 .submit();
 
         arrived(root);

@@ -118,7 +118,7 @@ class InheritingTargetsTest extends LayeredNets {
     @Test
     void theAppliedStateHasTheSecretOfALayerThatIsGone() {
         ConfigRoot root = stopped(sealed());
-        var unused = root.prepare(edit -> {
+        var _ = root.prepare(edit -> {
                     edit.remove("/places/b");
                     Stream.of("core", "own").forEach(name -> edit.setField(host(name), "groups", null));
                     edit.remove("/groups/core");

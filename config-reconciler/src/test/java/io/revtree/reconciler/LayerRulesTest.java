@@ -98,7 +98,7 @@ class LayerRulesTest extends LayeredNets {
     @Test
     void aNodeHasAtMostAHundredLayers() {
         ConfigRoot root = net(schema());
-        var unused = root.prepare(edit -> IntStream.range(0, 98).forEach(i -> {
+        var _ = root.prepare(edit -> IntStream.range(0, 98).forEach(i -> {
                     edit.add("/groups", Group.newBuilder().setName("g" + i).build());
                     edit.setField(host("bare"), "groups[+]", "g" + i);
                 }))

@@ -69,7 +69,7 @@ abstract class LayeredNets extends Campuses {
 
     final void upgrade(ConfigRoot root, Schema.Builder schema) {
         open(schema.build()).upgradeSchema("upgrade");
-        var unused = root.refresh();
+        var _ = root.refresh();
     }
 
     /** Returns the schema with an edit of one field in some messages. */

@@ -201,7 +201,7 @@ class MovedTargetsTest extends Campuses {
     }
 
     private void revert(List<String> commits) {
-        var unused = root.prepareRevert(commits, conflict -> MergeChoice.LEAVE).submit();
+        var _ = root.prepareRevert(commits, conflict -> MergeChoice.LEAVE).submit();
     }
 
     @ParameterizedTest
@@ -487,7 +487,7 @@ class MovedTargetsTest extends Campuses {
     }
 
     private static void end(Ledger ledger, Assignment call, boolean succeeds) {
-        var unused = call.readWanted(null);
+        var _ = call.readWanted(null);
         ledger.edit(
                 false,
                 succeeds

@@ -256,7 +256,7 @@ class ProgressTest extends Campuses {
         List<Assignment> begun = new ArrayList<>();
         edit(edit -> begun.addAll(edit.calls().begin(List.of(path(name)), HANG)));
         Assignment call = begun.get(0);
-        var unused = call.readWanted(null);
+        var _ = call.readWanted(null);
         for (String read : reads) {
             call.record(Read.content(read, 0));
         }
@@ -273,6 +273,6 @@ class ProgressTest extends Campuses {
     }
 
     private void edit(Consumer<LedgerEdit> edits) {
-        var unused = ledger.edit(false, edits);
+        var _ = ledger.edit(false, edits);
     }
 }

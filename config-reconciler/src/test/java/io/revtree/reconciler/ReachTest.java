@@ -105,7 +105,7 @@ class ReachTest extends Campuses {
             committed.await();
             target.view().get("/profiles/office");
         });
-        String unused = nextCall();
+        String _ = nextCall();
         commitReaching(0, root, branch -> branch.prepare(ReachTest::raiseMtu));
         committed.countDown();
         arrived(root);

@@ -203,7 +203,7 @@ class TakingBackTest extends Campuses {
     }
 
     private void assertThatNoCallCanBegin(ConfigRoot root) {
-        var unused = Bridge.CORE
+        var _ = Bridge.CORE
                 .register(root, "push", SWITCHES, "main", Switch.class, InstanceOptions.STORED, null)
                 .edit(
                         false,

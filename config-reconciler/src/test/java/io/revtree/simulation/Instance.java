@@ -237,7 +237,7 @@ final class Instance extends SimulatedProcess {
 
         @Override
         public void writeBlobs(Map<BlobId, byte[]> blobs) {
-            boolean unused = call("", () -> {
+            boolean _ = call("", () -> {
                 super.writeBlobs(blobs);
                 return true;
             });

@@ -113,7 +113,7 @@ class LongWaitsTest {
     void aSuccessorWaitsForTheTimeoutOfACallThatItsPredecessorLeftOpen() throws InterruptedException {
         simulate(() -> {
             Store failing = new Store();
-            var unused = push(open(failing, false))
+            var _ = push(open(failing, false))
                     .timeout(Duration.ofSeconds(60))
                     .start(target -> failing.refusesCommits = true);
             waitSeconds(1);
@@ -132,7 +132,7 @@ class LongWaitsTest {
     @Test
     void aRunningReconcilerIsNotForgottenWhateverTheClocksSay() throws InterruptedException {
         simulate(() -> {
-            var unused = push(open(new Store(), false)).start(target -> {});
+            var _ = push(open(new Store(), false)).start(target -> {});
             waitSeconds(1);
             skew = Duration.ofHours(1);
             ConfigRoot operator = open(new Store(), true);
@@ -156,7 +156,7 @@ class LongWaitsTest {
         Driver<Profile> failing = target -> {
             throw new IOException("down");
         };
-        var unused = push(open(new Store(), true))
+        var _ = push(open(new Store(), true))
                 .backoff(Duration.ofSeconds(1), Duration.ofSeconds(1))
                 .collectGarbage(collects)
                 .start(failing);

@@ -79,7 +79,7 @@ final class Network {
     static void edit(ConfigBranch branch, Random random) {
         if (random.nextInt(4) == 0) {
             List<Commit> newest = branch.refresh().log().limit(2).toList();
-            Commit unused =
+            Commit _ =
                     branch.restore("/", newest.get(newest.size() - 1).id().toString());
         } else {
             branch.transactVoid(edits -> {
@@ -106,7 +106,7 @@ final class Network {
         } else if (!edits.exists(path) || random.nextInt(3) == 0) {
             edits.put(path, device(key).setRootDeviceId(any(READS, random)).build());
         } else if (random.nextBoolean()) {
-            LogicalDevice unused = edits.edit(
+            LogicalDevice _ = edits.edit(
                     path,
                     LogicalDevice.class,
                     old -> old.toBuilder()

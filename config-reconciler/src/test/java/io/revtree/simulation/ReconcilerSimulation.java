@@ -125,7 +125,7 @@ final class ReconcilerSimulation {
         SimulatedProcess process = new SimulatedProcess("conductor", scheduler, 0);
         Faults none = new Faults(scheduler, trace, new CurrentRates(FaultRates.NONE), process);
         ConfigRoot root = open(process, new SimulatedStore(state, scheduler, none));
-        var unused = Bridge.CORE.register(
+        var _ = Bridge.CORE.register(
                 root, NAME, Network.PATTERN, root.name(), LogicalDevice.class, InstanceOptions.STORED, null);
         List<Device> devices = Network.DEVICES.stream()
                 .map(path -> new Device(path, plan.fences(), plan.timeout().toNanos(), scheduler))
@@ -246,11 +246,11 @@ final class ReconcilerSimulation {
             }
             case 3 -> reconcilers.resume(NAME);
             case 4, 5, 6 -> {
-                var unused =
+                var _ =
                         root.prune(Retention.lastCommits(1 + random.nextInt(3)).grace(Duration.ZERO));
             }
             default -> {
-                var unused = root.collectGarbage();
+                var _ = root.collectGarbage();
             }
         }
     }
@@ -280,7 +280,7 @@ final class ReconcilerSimulation {
         if (!checks.pending().isEmpty()) {
             checks.checkRefusals();
             ReconcilerExemption.PERMANENT_FAILURE.use();
-            long unused = root.reconcilers().retryAll(NAME);
+            long _ = root.reconcilers().retryAll(NAME);
             await("a retry has no effect", 10, () -> checks.pending().isEmpty());
         }
         checks.devices().forEach(checks::checkStatus);

@@ -235,7 +235,7 @@ final class ServedFleet {
 
     private void awaitEnd(CompletableFuture<?> answer, int seconds) {
         Thread waiting = Thread.currentThread();
-        var unused = answer.whenComplete((value, fault) -> SystemCalls.unpark(waiting));
+        var _ = answer.whenComplete((value, fault) -> SystemCalls.unpark(waiting));
         long end = tree.scheduler.now() + TimeUnit.SECONDS.toNanos(seconds);
         while (!answer.isDone() && tree.scheduler.now() < end) {
             SystemCalls.parkNanos(this, end - tree.scheduler.now());

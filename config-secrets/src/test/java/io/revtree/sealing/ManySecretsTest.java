@@ -124,7 +124,7 @@ class ManySecretsTest {
         List<String> added = new ArrayList<>();
         try (ConfigProxy proxy = root.proxy("/");
                 ConfigTransaction transaction = root.begin()) {
-            var unused = proxy.before(ChangeKind.ADD, change -> added.add(change.path()));
+            var _ = proxy.before(ChangeKind.ADD, change -> added.add(change.path()));
 
             assertThat(progress(() ->
                             Bridge.CORE.editEach(transaction, fleet(PLAIN).getDevicesList(), (device, target) -> {

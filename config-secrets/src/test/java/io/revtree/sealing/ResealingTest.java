@@ -108,7 +108,7 @@ class ResealingTest {
         String resealing = reseal(root);
         root.remove(A);
 
-        var unused = root.prepareRevert(List.of("first", resealing, "main", "second"), conflict -> MergeChoice.LEAVE)
+        var _ = root.prepareRevert(List.of("first", resealing, "main", "second"), conflict -> MergeChoice.LEAVE)
                 .submit();
 
         assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("right");

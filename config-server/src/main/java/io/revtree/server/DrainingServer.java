@@ -32,7 +32,7 @@ final class DrainingServer extends Server {
             List<Graceful> parts = new ArrayList<>(getContainedBeans(Graceful.class));
             Collections.reverse(parts);
             for (Graceful part : parts) {
-                var unused = part.shutdown();
+                var _ = part.shutdown();
             }
             CompletableFuture.allOf(
                             getBean(ServerConnector.class).shutdown(),

@@ -13,7 +13,7 @@ final class JettyVersion {
     /** Throws {@link IllegalStateException} if Jetty lacks the interface by which the server stops floods of HTTP/2 frames. */
     static void check() {
         try {
-            Class<?> unused = RateControl.Factory.class;
+            Class<?> _ = RateControl.Factory.class;
         } catch (LinkageError e) {
             throw new IllegalStateException(
                     "Revtree's server needs Jetty " + OLDEST_TESTED + " or a newer one, but your build selects "

@@ -49,7 +49,7 @@ final class LogQueue extends AbstractLifeCycle {
         }
         if (isScheduled.compareAndSet(false, true)) {
             try {
-                var unused = writer.schedule(this::write, BATCH_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = writer.schedule(this::write, BATCH_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException stopped) {
                 write();
             }
@@ -71,6 +71,6 @@ final class LogQueue extends AbstractLifeCycle {
     @Override
     protected void doStop() throws InterruptedException {
         writer.shutdown(); // the last batch still runs
-        var unused = writer.awaitTermination(STOP_SECONDS_MAX, TimeUnit.SECONDS);
+        var _ = writer.awaitTermination(STOP_SECONDS_MAX, TimeUnit.SECONDS);
     }
 }

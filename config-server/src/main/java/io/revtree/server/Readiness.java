@@ -39,7 +39,7 @@ final class Readiness {
 
     private boolean canBeRead() {
         try {
-            var unused = tree.head(null);
+            var _ = tree.head(null);
             return true;
         } catch (RuntimeException e) {
             LOG.warn("the store cannot be read: {}", e.getMessage());

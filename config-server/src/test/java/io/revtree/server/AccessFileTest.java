@@ -96,7 +96,7 @@ class AccessFileTest {
 
     private void passTime(AccessFile access) {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(6));
-        AccessPolicy unused = access.get();
+        AccessPolicy _ = access.get();
     }
 
     private static void assertReads(AccessFile access, String pattern) {
@@ -260,7 +260,7 @@ class AccessFileTest {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (ServedNetwork served = new ServedNetwork(
                 store,
-                unused -> root,
+                _ -> root,
                 builder -> builder.tokens(tokens).access(access).metrics(new ServerMetrics(registry)))) {
             assertThat(get(served, anna, "/v1/tree/devices/ben").statusCode()).isEqualTo(403);
 
@@ -281,7 +281,7 @@ class AccessFileTest {
     void anIssuerIsTrustedOnlyWhileTheFileNamesIt() throws IOException {
         AccessFile access = open();
         try (TestIssuer issuer = new TestIssuer();
-                ServedNetwork served = new ServedNetwork(store, unused -> root, builder -> builder.access(access))) {
+                ServedNetwork served = new ServedNetwork(store, _ -> root, builder -> builder.access(access))) {
             String token = issuer.token("carla", "ops");
             assertThat(get(served, token, "/v1/tree/devices/ben").statusCode()).isEqualTo(401);
 
@@ -301,7 +301,7 @@ class AccessFileTest {
         String anna = tokens.add("anna", Role.WRITE);
         AccessPolicy policy = caller -> List.of(Grant.writing("/devices/" + ConfigPath.encode(caller.name()) + "/**"));
         try (ServedNetwork served = new ServedNetwork(
-                store, unused -> root, builder -> builder.tokens(tokens).access(policy))) {
+                store, _ -> root, builder -> builder.tokens(tokens).access(policy))) {
             assertThat(get(served, anna, "/v1/keys?path=/devices").body())
                     .contains("anna")
                     .doesNotContain("ben");

@@ -61,7 +61,7 @@ class BranchHistoryOverHttpTest {
 
     @Test
     void aMergedBranchHasNoChangesLeft() {
-        Commit unused = network.root.merge("lab");
+        Commit _ = network.root.merge("lab");
 
         JsonObject diff = json(network.get("/v1/diff?from=main&to=lab&merge_base"));
 

@@ -95,20 +95,20 @@ final class Browser implements AutoCloseable {
 
     /** Waits until the element of a CSS selector no longer shows a text. */
     void awaitOtherText(String selector, String text) {
-        boolean unused = await(
+        boolean _ = await(
                 selector + " without " + text, () -> !find(selector).getText().equals(text));
     }
 
     /** Waits until the title of the tab begins with a text. */
     void awaitTitle(String beginning) {
-        String unused = await(
+        String _ = await(
                 "the title " + beginning,
                 () -> String.valueOf(driver.getTitle()).startsWith(beginning) ? beginning : null);
     }
 
     /** Waits until no element has a CSS selector. */
     void awaitGone(String selector) {
-        boolean unused = await(
+        boolean _ = await(
                 "no " + selector,
                 () -> candidates(selector, "", false).findAny().isEmpty());
     }
@@ -212,7 +212,7 @@ final class Browser implements AutoCloseable {
 
     /** Replaces the text of a control. That of a YAML editor is its text area. */
     void type(String selector, String text) {
-        Object unused = driver.executeScript("arguments[0].focus()", find(selector));
+        Object _ = driver.executeScript("arguments[0].focus()", find(selector));
         new Actions(driver)
                 .keyDown(Keys.CONTROL)
                 .sendKeys("a")
@@ -240,7 +240,7 @@ final class Browser implements AutoCloseable {
 
     /** Holds back the answer to the next request whose URL contains a text, until {@link #release}. */
     void hold(String text) {
-        Object unused = driver.executeScript("""
+        Object _ = driver.executeScript("""
                 const [text] = arguments;
                 const {fetch} = window;
                 window.fetch = (url, ...more) => {
@@ -258,7 +258,7 @@ final class Browser implements AutoCloseable {
 
     /** Lets the answer to the next request whose URL contains a text break off after its headers. */
     void breakOff(String text) {
-        Object unused = driver.executeScript("""
+        Object _ = driver.executeScript("""
                 const [text] = arguments;
                 const {fetch} = window;
                 window.fetch = async (url, ...more) => {
@@ -300,7 +300,7 @@ final class Browser implements AutoCloseable {
 
     /** Gives the element with the focus the event of a pasted text. */
     void paste(String text) {
-        Object unused = driver.executeScript("""
+        Object _ = driver.executeScript("""
                 const clipboardData = new DataTransfer();
                 clipboardData.setData('text/plain', arguments[0]);
                 document.activeElement.dispatchEvent(new ClipboardEvent('paste', {clipboardData, cancelable: true}));""", text);

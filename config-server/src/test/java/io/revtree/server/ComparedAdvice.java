@@ -57,7 +57,7 @@ final class ComparedAdvice {
     void add(Answer answer) {
         ADVICE.matcher(answer.text())
                 .results()
-                .forEach(found -> codes.computeIfAbsent(occasion(answer), unused -> new TreeSet<>())
+                .forEach(found -> codes.computeIfAbsent(occasion(answer), _ -> new TreeSet<>())
                         .add(found.group(1)));
     }
 

@@ -63,7 +63,7 @@ final class FailingFleet {
     }
 
     void await(Predicate<ReconcilerStatus> condition) {
-        boolean unused = new FluentWait<>(root.reconcilers())
+        boolean _ = new FluentWait<>(root.reconcilers())
                 .pollingEvery(Duration.ofMillis(5))
                 .withTimeout(Duration.ofMinutes(1))
                 .until(all -> condition.test(all.status("push")));
@@ -78,7 +78,7 @@ final class FailingFleet {
     void setVlan(String message, int vlan, int... devices) {
         by(message).transactVoid(edit -> {
             for (int device : devices) {
-                Device unused = edit.edit(
+                Device _ = edit.edit(
                         path(device),
                         Device.class,
                         old -> old.toBuilder().setVlan(vlan).build());
@@ -87,7 +87,7 @@ final class FailingFleet {
     }
 
     void setVendor(String message, String vendor) {
-        Adapter unused = by(message)
+        Adapter _ = by(message)
                 .edit(
                         ADAPTER,
                         Adapter.class,

@@ -211,7 +211,7 @@ class FleetTest {
     private static void approve(ConfigRoot root, String caller, Proposal proposal) {
         var proposals = as(root, caller).proposals();
         var change = proposals.review(proposal.id(), 0).change().changeId();
-        var unused = proposals.approve(proposal.id(), Objects.requireNonNull(change), 0);
+        var _ = proposals.approve(proposal.id(), Objects.requireNonNull(change), 0);
     }
 
     private static List<String> awaited(ConfigRoot root) {

@@ -141,7 +141,7 @@ final class GrpcClient implements AutoCloseable {
                 .setFullMethodName(TREE + method)
                 .setType(MethodType.UNARY)
                 .build();
-        InputStream unused = ClientCalls.blockingUnaryCall(
+        InputStream _ = ClientCalls.blockingUnaryCall(
                 channel(), called, options.withDeadlineAfter(5, TimeUnit.MINUTES), new ByteArrayInputStream(request));
     }
 

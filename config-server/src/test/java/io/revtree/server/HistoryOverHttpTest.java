@@ -134,7 +134,7 @@ class HistoryOverHttpTest {
         assertThat(changedPaths("/v1/log?changes=5&path=/devices/olt-09").get(0))
                 .containsExactly("/devices/olt-09");
 
-        Pruned unused = network.root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
+        Pruned _ = network.root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
         assertThat(changedPaths("/v1/log?changes=5")).hasSize(1);
     }
 
@@ -255,7 +255,7 @@ class HistoryOverHttpTest {
         "id=olt-01, 1"
     })
     void nodesAreFoundByValue(String where, int count) {
-        Device unused = network.root.edit(
+        Device _ = network.root.edit(
                 "/devices/olt-02",
                 Device.class,
                 device -> device.toBuilder()

@@ -92,7 +92,7 @@ class LargeTreeTest {
 
     private void exportBesideOthers(int devices) throws Exception {
         String all = "/v1/tree?depth=all&at=import";
-        long unused = readAndCommit(0); // loads their classes
+        long _ = readAndCommit(0); // loads their classes
         FutureTask<Long> export = new FutureTask<>(() -> count("port_no", to(all)));
         long longest = 0;
         int rounds = 0;

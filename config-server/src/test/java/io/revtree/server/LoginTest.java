@@ -197,7 +197,7 @@ class LoginTest {
                     .readTo("\r\n\r\n");
 
             assertThat(tokens.remove("anna")).isTrue();
-            var unused = open.root.tag("hidden");
+            var _ = open.root.tag("hidden");
             open.root.remove("/devices/olt-01");
 
             assertThat(watch.readAll()).doesNotContain("hidden", "olt-01");

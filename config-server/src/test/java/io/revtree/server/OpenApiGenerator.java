@@ -260,7 +260,7 @@ final class OpenApiGenerator {
     private ObjectNode named(Class<?> type) {
         Class<?> record = EXTENSIONS.getOrDefault(type, type);
         String name = NAMES.getOrDefault(record, record.getSimpleName());
-        if (records.computeIfAbsent(name, unused -> record) != record
+        if (records.computeIfAbsent(name, _ -> record) != record
                 || document.at("/components/schemas").has(name)) {
             throw new IllegalStateException("another schema is called " + name + "; rename " + record);
         }

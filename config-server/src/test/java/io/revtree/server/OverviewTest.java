@@ -63,7 +63,7 @@ class OverviewTest {
     }
 
     private void prune() {
-        Pruned unused = root.prune(Retention.lastCommits(2).grace(Duration.ZERO));
+        Pruned _ = root.prune(Retention.lastCommits(2).grace(Duration.ZERO));
     }
 
     @Test

@@ -101,7 +101,7 @@ class PageBranchesIT {
             browser.find("main a", "Compare with main").click();
             assertThat(browser.find(".changes").getText()).contains("300").doesNotContain("78", "olt-02");
 
-            Commit unused = network.root
+            Commit _ = network.root
                     .with(CommitOptions.standard().author("Carla"))
                     .merge("rollout", conflict -> MergeChoice.THEIRS);
             browser.go("/tree/devices/olt-01");

@@ -59,7 +59,7 @@ class PageDailyWorkIT {
     @Test
     void aBranchIsCreatedChangedAndMergedWithoutAChangeOfMainBefore() throws IOException {
         for (int i = 10; i < 30; i++) {
-            var unused = root.branch("old/" + i, "main");
+            var _ = root.branch("old/" + i, "main");
         }
         browser.go("/tree/devices/olt-01");
         browser.press("b");

@@ -107,7 +107,7 @@ class PageDeadlinesIT {
             browser.go("/tree/devices/olt-01?edit=1");
             browser.fill("vlan", "12");
             browser.fill("model", "G4");
-            Device unused = network.root
+            Device _ = network.root
                     .with(CommitOptions.standard().author("ben").message("Try").confirmWithin(Duration.ofHours(2)))
                     .edit(
                             "/devices/olt-01",

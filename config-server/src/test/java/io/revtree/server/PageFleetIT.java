@@ -129,7 +129,7 @@ class PageFleetIT {
 
                 root.setField("/roles/edge", "firmware", "26.1");
                 root.branch("draft", "main").setField(path(0, 10), "vlan", 7);
-                Proposal unused =
+                Proposal _ =
                         new RootService(root, false).as("Ben").proposals().propose("draft", null, "Renumber", null);
                 browser.find(".for-you .ref", "Renumber");
                 browser.find(".open-rollouts", "Wave 1 of 2 · 1 of 18 applied");

@@ -58,7 +58,7 @@ class PageIT {
     }
 
     private void edit(String author, String message, UnaryOperator<Device.Builder> change) {
-        Device unused = network.root
+        Device _ = network.root
                 .with(CommitOptions.standard().author(author).message(message))
                 .edit(
                         "/devices/olt-01",
@@ -67,7 +67,7 @@ class PageIT {
     }
 
     private static void edit(ConfigBranch branch, String path, UnaryOperator<Device.Builder> change) {
-        Device unused = branch.edit(
+        Device _ = branch.edit(
                 path, Device.class, device -> change.apply(device.toBuilder()).build());
     }
 
@@ -205,7 +205,7 @@ class PageIT {
         ScheduledExecutorService program = Executors.newSingleThreadScheduledExecutor();
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
-            ScheduledFuture<?> unused = program.scheduleAtFixedRate(
+            ScheduledFuture<?> _ = program.scheduleAtFixedRate(
                     () -> edit("program", "Count", device -> device.setVlan(vlan.incrementAndGet())),
                     0,
                     40,
@@ -384,7 +384,7 @@ class PageIT {
 
     @Test
     void aSearchStaysInTheBranchThatIsShown() {
-        Device unused = network.root
+        Device _ = network.root
                 .branch("rollout", "main")
                 .edit(
                         "/devices/olt-01",
@@ -433,7 +433,7 @@ class PageIT {
     @Test
     void conflictsOfAMergeAreDecidedInPlace() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
-        Device unused = rollout.edit(
+        Device _ = rollout.edit(
                 "/devices/olt-01",
                 Device.class,
                 device -> device.toBuilder().setVlan(300).build());

@@ -40,7 +40,7 @@ class PageOverviewIT {
                 root.with(CommitOptions.standard().deadline(new Deadline(Duration.ofHours(1), null)))
                         .add("/adapters", Adapter.newBuilder().setId("trial").build());
                 root.branch("draft", "main").remove(FailingFleet.path(3));
-                Proposal unused =
+                Proposal _ =
                         new RootService(root, false).as("Ben").proposals().propose("draft", null, "Retire one", null);
                 assertThat(browser.find(".failure", "2 targets failing").getText())
                         .contains("olt-01 <b>refuses</b>", "Likely cause");
@@ -116,7 +116,7 @@ class PageOverviewIT {
             Proposal proposal = service.as("Ben")
                     .proposals()
                     .propose("draft", null, "Renumber", new Deadline(Duration.ofHours(1), null));
-            var unused = service.as("Olga").proposals().land(proposal.id(), null, 0);
+            var _ = service.as("Olga").proposals().land(proposal.id(), null, 0);
 
             browser.resize(1360, 700);
             browser.go("/overview");
@@ -137,7 +137,7 @@ class PageOverviewIT {
             network.root.branch("draft", "main").setField(FailingFleet.path(2), "vlan", 20);
             RootService service = new RootService(network.root, false);
             Proposal proposal = service.as("Ben").proposals().propose("draft", null, "Renumber", null);
-            var unused = service.as("Olga").proposals().land(proposal.id(), null, 0);
+            var _ = service.as("Olga").proposals().land(proposal.id(), null, 0);
             network.root.branch("typed", "main").setField(FailingFleet.path(1), "vlan", 4010);
             network.root.setField(FailingFleet.path(2), "vlan", 21);
             network.root

@@ -132,7 +132,7 @@ class PagePicturesIT {
 
     private static void propose(ConfigRoot root, String proposer, String title, String host) {
         root.branch(proposer, "main").setField(host, "vlan", 30);
-        Proposal unused = new RootService(root, false).as(proposer).proposals().propose(proposer, null, title, null);
+        Proposal _ = new RootService(root, false).as(proposer).proposals().propose(proposer, null, title, null);
     }
 
     private void makeHistory(ConfigRoot root) {
@@ -153,7 +153,7 @@ class PagePicturesIT {
     private void edit(
             ConfigBranch branch, int daysAgo, String author, String message, UnaryOperator<Device.Builder> change) {
         age = Duration.ofDays(daysAgo);
-        Device unused = branch.with(CommitOptions.standard().author(author).message(message))
+        Device _ = branch.with(CommitOptions.standard().author(author).message(message))
                 .edit(
                         DEVICE,
                         Device.class,

@@ -41,7 +41,7 @@ class PageProposalsIT {
     }
 
     private static void setVlan(ConfigBranch branch, String path, int vlan) {
-        Device unused = branch.with(CommitOptions.standard().author("Anna").message("Move to the business VLAN"))
+        Device _ = branch.with(CommitOptions.standard().author("Anna").message("Move to the business VLAN"))
                 .edit(
                         path,
                         Device.class,

@@ -68,7 +68,7 @@ class PageReconcilersIT {
     }
 
     private void push(Target<Device> target) throws Exception {
-        Adapter unused = target.view().get("/adapters/xgs", Adapter.class);
+        Adapter _ = target.view().get("/adapters/xgs", Adapter.class);
         Exception fault = faults.get(target.path());
         if (fault != null) {
             throw fault;
@@ -89,7 +89,7 @@ class PageReconcilersIT {
     }
 
     private void setVlan(String path, int vlan) {
-        Device unused = root.with(CommitOptions.standard().author("Anna").message("Move to VLAN " + vlan))
+        Device _ = root.with(CommitOptions.standard().author("Anna").message("Move to VLAN " + vlan))
                 .edit(
                         path,
                         Device.class,
@@ -136,7 +136,7 @@ class PageReconcilersIT {
             PagePicturesIT.take(browser, "target.png");
 
             root.reconcilers().pause("push", "Anna");
-            Adapter unused = root.edit(
+            Adapter _ = root.edit(
                     "/adapters/xgs",
                     Adapter.class,
                     adapter -> adapter.toBuilder().setVendor("Lumen").build());

@@ -63,7 +63,7 @@ class PageReviewIT {
                         tree.add("/adapters", adapter("a" + i));
                     }
                     for (int i = 3; i <= 5; i++) {
-                        Device unused = tree.edit(
+                        Device _ = tree.edit(
                                 "/devices/olt-0" + i,
                                 Device.class,
                                 device -> device.toBuilder().setVlan(12).build());

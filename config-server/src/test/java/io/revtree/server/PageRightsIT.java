@@ -43,7 +43,7 @@ class PageRightsIT {
     }
 
     private String setVlan(CommitOptions options, String path, int vlan) {
-        Device unused = network.root
+        Device _ = network.root
                 .with(options)
                 .edit(
                         path,
@@ -53,7 +53,7 @@ class PageRightsIT {
     }
 
     private void setLabel(String device, String label) {
-        Port unused = network.root.edit(
+        Port _ = network.root.edit(
                 device + "/ports/1",
                 Port.class,
                 port -> port.toBuilder().setLabel(label).build());

@@ -69,7 +69,7 @@ class PageTableIT {
 
     /** Returns the lines of the file that the page gives to the browser. */
     private static List<String> download(Browser browser) {
-        String unused = browser.run("""
+        String _ = browser.run("""
                 delete document.body.dataset.file;
                 HTMLAnchorElement.prototype.click = () => {};
                 URL.createObjectURL = (file) => file.text().then((text) => { document.body.dataset.file = text; });""");
@@ -200,7 +200,7 @@ class PageTableIT {
     @SuppressWarnings("try") // the reconciler only has to run
     void theStatusFiltersAndSortsAllPagesAndAnEditHasReachAndDeadline() {
         try (ServedNetwork network = fleet(230);
-                Reconciler unused = Reconciler.builder(network.root, "push", "/devices/*", Device.class)
+                Reconciler _ = Reconciler.builder(network.root, "push", "/devices/*", Device.class)
                         .backoff(Duration.ofHours(1), Duration.ofHours(1))
                         .start(target -> {
                             if (target.path().endsWith("225")) {

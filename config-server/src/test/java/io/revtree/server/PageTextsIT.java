@@ -27,7 +27,7 @@ class PageTextsIT {
 
     /** Commits a text as a field and as a nested value, and returns the URL of the commit. */
     private String commit(String text) {
-        Device unused = network.root.edit(
+        Device _ = network.root.edit(
                 DEVICE,
                 Device.class,
                 device -> device.toBuilder()

@@ -118,7 +118,7 @@ final class SiteFleet {
     }
 
     static void await(ConfigRoot root, String name, Predicate<ReconcilerStatus> condition) {
-        boolean unused = new FluentWait<>(root.reconcilers())
+        boolean _ = new FluentWait<>(root.reconcilers())
                 .pollingEvery(Duration.ofMillis(50))
                 .withTimeout(Duration.ofMinutes(5))
                 .until(all -> condition.test(all.status(name)));

@@ -206,7 +206,7 @@ public final class EmptyLists {
         boolean inherits = paired.computeIfAbsent(
                 type.getFullName() + "." + firstName(field), name -> Bridge.isPaired(schema, name));
         if (inherits && found.size() < PLACES_MAX) {
-            found.computeIfAbsent(path, unused -> new LinkedHashMap<>()).putIfAbsent(field, intent);
+            found.computeIfAbsent(path, _ -> new LinkedHashMap<>()).putIfAbsent(field, intent);
         }
     }
 

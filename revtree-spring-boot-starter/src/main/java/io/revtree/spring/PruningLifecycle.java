@@ -27,7 +27,7 @@ final class PruningLifecycle implements SmartLifecycle {
     public synchronized void start() {
         if (rules.commits() != null || rules.age() != null) {
             try {
-                Retention unused = retention(); // a wrong rule stops the start, instead of each prune in the background
+                Retention _ = retention(); // a wrong rule stops the start, instead of each prune in the background
                 Duration age = rules.age();
                 if (age != null && age.toMinutes() > 0 && age.toHours() == 0) {
                     LOG.warn("revtree.retention.age is {} minutes; for months, give days, as in 180d", age.toMinutes());

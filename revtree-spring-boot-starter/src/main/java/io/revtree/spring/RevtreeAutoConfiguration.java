@@ -120,7 +120,7 @@ public final class RevtreeAutoConfiguration {
 
     private static String checked(String publicKey) {
         try {
-            SecretCipher.Encrypter unused = SecretCipher.load().encrypter(publicKey);
+            SecretCipher.Encrypter _ = SecretCipher.load().encrypter(publicKey);
             return publicKey;
         } catch (IllegalArgumentException e) {
             throw new SecretException(null, "revtree.public-key is wrong: " + e.getMessage());

@@ -29,7 +29,7 @@ final class SchemaReadiness
         this.context = context;
         // Listeners are called in the order of their creation, and Boot's must record an event before this one
         // overrules it.
-        var unused = context.getBeansOfType(ApplicationAvailability.class, false, false);
+        var _ = context.getBeansOfType(ApplicationAvailability.class, false, false);
     }
 
     @Override

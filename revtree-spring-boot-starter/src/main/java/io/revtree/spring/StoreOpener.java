@@ -46,7 +46,7 @@ final class StoreOpener implements Closeable {
     /** Flyway refuses a database that has tables before its first run. */
     private void initializeDatabase() {
         try {
-            InitializedDatabase unused = database.getObject();
+            InitializedDatabase _ = database.getObject();
         } catch (BeanCreationException e) {
             if (!e.contains(BeanCurrentlyInCreationException.class)) {
                 throw e;

@@ -82,7 +82,7 @@ public final class CopyCommand extends Subcommand {
 
     /** Opens the target if the source has a tree. Opening can create a folder, which would pass for a backup. */
     private static KvStore openTarget(String url, KvStore source) {
-        int unused = ConfigRoot.formatVersion(source);
+        int _ = ConfigRoot.formatVersion(source);
         return KvStores.open(url);
     }
 

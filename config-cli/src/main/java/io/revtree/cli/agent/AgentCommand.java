@@ -188,7 +188,7 @@ public final class AgentCommand extends Subcommand {
         if (command.isEmpty()) {
             return (input, timeout) -> new ProgramExit(0, "");
         }
-        UserProgram unused = new UserProgram(command, environment, Duration.ZERO); // refuses a wrong one at the start
+        UserProgram _ = new UserProgram(command, environment, Duration.ZERO); // refuses a wrong one at the start
         return (input, timeout) -> new UserProgram(command, environment, timeout).runUntilTimeout(input);
     }
 

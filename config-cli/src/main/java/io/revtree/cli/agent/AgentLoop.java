@@ -176,7 +176,7 @@ final class AgentLoop {
         JsonObject report = ended(call, outcome.exit());
         if (outcome.needsReload()) {
             if (clock.now().isAfter(late)) {
-                Result unused = send(report, LAST_CHANCE); // after a second run, it might come too late to count
+                Result _ = send(report, LAST_CHANCE); // after a second run, it might come too late to count
             }
             reload(call);
         }

@@ -168,7 +168,7 @@ final class LastCall implements AutoCloseable {
         try {
             DurableFiles.write(file, name.header() + "\n" + digest + "\n" + lastProgram + "\n" + target);
         } catch (IOException e) {
-            boolean unused = file.toFile().delete(); // an earlier call would look like a restored host
+            boolean _ = file.toFile().delete(); // an earlier call would look like a restored host
             warn(DurableFiles.describe(e));
         }
     }

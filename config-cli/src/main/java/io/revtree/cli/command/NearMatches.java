@@ -90,7 +90,7 @@ public final class NearMatches {
     private static @Nullable String nearRevision(TreeConnection tree, List<String> typed) {
         for (String name : typed) {
             try {
-                TreeState unused = tree.at(name);
+                TreeState _ = tree.at(name);
             } catch (RevisionNotFoundException e) {
                 List<String> refs = new ArrayList<>();
                 for (RefKind kind : RefKind.values()) {

@@ -35,7 +35,7 @@ public final class ServerAddress implements TreeAddress {
         TreeConnection tree = new TreeConnection(client, branch, client::close);
         try {
             if (branch != null) {
-                TreeHead unused = tree.head(); // A store refuses an unknown branch too, whatever the command is.
+                TreeHead _ = tree.head(); // A store refuses an unknown branch too, whatever the command is.
             }
             return tree;
         } catch (RuntimeException e) {

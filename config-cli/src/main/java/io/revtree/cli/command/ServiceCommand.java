@@ -85,7 +85,7 @@ public abstract class ServiceCommand extends TreeCommand {
     protected final TreeConnection openToCommit(Author author, KeyFileOption key, boolean isDryRun, Keyring keyring) {
         refuseAtServer(author);
         return open(author.name(terminal()), isDryRun, key, terminal -> {
-            Keyring unused = key.readForCommit(terminal); // refuses an unusable file
+            Keyring _ = key.readForCommit(terminal); // refuses an unusable file
             return keyring;
         });
     }

@@ -58,7 +58,7 @@ final class ForegroundWait {
     DeadlineStatus run() {
         if (keyboard != null) {
             keyboard.listen(line -> {
-                boolean unused = answers.offer(line);
+                boolean _ = answers.offer(line);
             });
         }
         ask();

@@ -191,7 +191,7 @@ public final class LoginFile {
                 }
                 try (FileChannel lock = FileChannel.open(
                         folder.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                    FileLock unused = lock.lock(); // ends with the channel
+                    FileLock _ = lock.lock(); // ends with the channel
                     change.run();
                 }
             } catch (IOException e) {

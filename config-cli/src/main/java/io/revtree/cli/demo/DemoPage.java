@@ -149,7 +149,7 @@ final class DemoPage {
         age = Duration.ZERO;
         simulated.install(root);
         set(root.branch("business-line", "main"), 0, "planning", PROPOSED, "/devices/onu-09-03", "vlan=77");
-        Proposal unused =
+        Proposal _ =
                 new RootService(root, false).as("planning").proposals().propose("business-line", null, PROPOSED, null);
         rollOut(root);
         return root;

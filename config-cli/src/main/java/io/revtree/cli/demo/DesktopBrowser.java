@@ -21,7 +21,7 @@ final class DesktopBrowser {
         }
         command.add(page.toString());
         try {
-            Process unused = new ProcessBuilder(command)
+            Process _ = new ProcessBuilder(command)
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)
                     .start();

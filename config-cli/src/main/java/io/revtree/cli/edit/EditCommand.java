@@ -108,7 +108,7 @@ public final class EditCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             Write nothing = new Write.Merge(tree.head().commit().id().toString());
             WriteOptions dryRun = WriteOptions.dryRun(Choices.NONE, 0);
-            Outcome unused = tree.head()
+            Outcome _ = tree.head()
                     .write(nothing, dryRun.waiving(ignoresRules(), false).by(passage()));
             EditedFile file =
                     resumed == null ? create(Objects.requireNonNull(path), tree) : resume(resumed, tree.branch());

@@ -118,7 +118,7 @@ final class EditedFile implements AutoCloseable {
                 throw new CommandFault(
                         name + " is encrypted, since it may have a secret; add --unlock as edit has printed it");
             }
-            String unused = lock.unlock(text, name);
+            String _ = lock.unlock(text, name);
         }
         EditedFile resumed = new EditedFile(file, format, header, kept);
         resumed.lock = lock;
@@ -231,7 +231,7 @@ final class EditedFile implements AutoCloseable {
 
     private void writeWithHeader(EditHeader newHeader, String text) {
         write(file, newHeader.format() + text + (text.endsWith("\n") ? "" : "\n"));
-        boolean unused = delete(headerFile(file));
+        boolean _ = delete(headerFile(file));
     }
 
     /** Replaces a file as a whole, so that a full disk loses nothing. */
@@ -267,7 +267,7 @@ final class EditedFile implements AutoCloseable {
     @Override
     public void close() {
         try {
-            boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
+            boolean _ = Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
             return; // The process is ending, and the hook is running.
         }
@@ -316,7 +316,7 @@ final class EditedFile implements AutoCloseable {
             TextLock used = lock;
             kept.accept(new Kept(file.toString(), used != null && isLocked() ? used.key() : null, isExposed()));
         } else {
-            boolean unused = delete(headerFile(file));
+            boolean _ = delete(headerFile(file));
         }
     }
 

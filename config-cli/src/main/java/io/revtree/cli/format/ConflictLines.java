@@ -70,7 +70,7 @@ public final class ConflictLines {
             CommitId reverted = conflict.reverted();
             String sides = ": " + sides(conflict, json)
                     + (reverted == null ? "" : " (reverting " + CommitLines.shortId(reverted) + ")");
-            lines.computeIfAbsent(place + sides, unused -> {
+            lines.computeIfAbsent(place + sides, _ -> {
                 SourceLocation location = locator.apply(conflict);
                 return color.apply("! " + (location == null ? "" : Text.plain(location + ": ")) + place) + sides;
             });

@@ -153,7 +153,7 @@ final class YamlOutline {
 
         @Override
         public void scalar(JsonElement value) {
-            Position unused = next();
+            Position _ = next();
             yaml.scalar(value);
         }
 

@@ -93,7 +93,7 @@ public final class InferCommand extends ServiceCommand {
 
     private void print(ExtendedSchema schema, Output out) {
         if (isExtension) {
-            Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
+            Schema _ = schema.schema(); // refuses a mark on a field that cannot be sealed
         } else {
             out.line("// Inferred by revtree infer. Check the types, keys and secrets before the first import.");
             out.line(InferenceStamp.of(schema.text()));

@@ -127,6 +127,6 @@ public final class SchemaExtender {
     }
 
     private void keep(InferenceNote note, String place) {
-        notes.computeIfAbsent(note, unused -> new LinkedHashSet<>()).add(place);
+        notes.computeIfAbsent(note, _ -> new LinkedHashSet<>()).add(place);
     }
 }

@@ -172,7 +172,7 @@ final class SchemaGrowth {
     private void postpone(String name, DataShape member, DataPlace owner) {
         DataShape object = new DataShape();
         object.members().put(name, member);
-        List<InferredField> unused =
+        List<InferredField> _ =
                 new SchemaInference(guesses, true, notes).fields(object, owner::member, List.of(), Set.of());
     }
 
@@ -225,7 +225,7 @@ final class SchemaGrowth {
                 added.shape.traits().addAll(shape.traits());
                 added.shape
                         .members()
-                        .computeIfAbsent(name, unused -> new DataShape())
+                        .computeIfAbsent(name, _ -> new DataShape())
                         .merge(member);
                 DataPlace first = added.places.putIfAbsent(name, place);
                 if (first != null && !stored.layers().isEmpty()) {
@@ -276,7 +276,7 @@ final class SchemaGrowth {
     /** Records the demands of one place on a field, and returns whether its single values keep their type. */
     private boolean compareField(
             FieldDescriptor field, DataShape shape, DataPlace place, WiderTypes widening, boolean isSecret) {
-        FieldUse use = uses.computeIfAbsent(field, unused -> new FieldUse());
+        FieldUse use = uses.computeIfAbsent(field, _ -> new FieldUse());
         shared.alike(field).forEach(other -> uses.put(other, use));
         use.shapes.put(place, shape);
         InferredType type = InferredType.of(field);
@@ -335,7 +335,7 @@ final class SchemaGrowth {
     }
 
     private NewMembers newMembers(Descriptor type) {
-        return additions.computeIfAbsent(type, unused -> new NewMembers());
+        return additions.computeIfAbsent(type, _ -> new NewMembers());
     }
 
     /** Adds the new fields. Only those of one file share new messages, so that no file needs another import. */

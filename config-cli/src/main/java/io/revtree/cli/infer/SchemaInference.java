@@ -180,7 +180,7 @@ final class SchemaInference {
                 fields.stream().filter(field -> !GENERIC.contains(field.name())).count() >= 2;
         InferredMessage message = messages.computeIfAbsent(
                 new Signature(Set.copyOf(fields), isDistinctive ? "" : InferredNames.noun(place.name())),
-                unused -> new InferredMessage(fields));
+                _ -> new InferredMessage(fields));
         message.places.add(place);
         return new InferredType(Cardinality.OPTIONAL, "", message, false);
     }

@@ -74,7 +74,7 @@ final class SecretFinding {
         // Only a message has a mark for each of its members.
         boolean canBeMessage =
                 field.kinds().size() == 1 && objects.isOnly(ValueTrait.OBJECT) && objects.entries() == null;
-        return cause.filter(unused -> canBeMessage)
+        return cause.filter(_ -> canBeMessage)
                 .map(text -> "; to seal less, remove the " + text)
                 .orElse("; the field is sealed as a whole, or with --no-secret not at all");
     }

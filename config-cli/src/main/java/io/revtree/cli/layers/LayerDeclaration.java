@@ -136,7 +136,7 @@ public final class LayerDeclaration {
                 throw new CommandFault(field.getFullName() + " names " + keys.size() + " layers that " + path
                         + " lacks; give each an empty file, or choose another container with --refers-to");
             }
-            absent.computeIfAbsent(path, unused -> new TreeSet<>()).addAll(keys);
+            absent.computeIfAbsent(path, _ -> new TreeSet<>()).addAll(keys);
         }
         return path;
     }

@@ -69,10 +69,10 @@ public final class LayerReferences {
     /** Notes a node of the child field with a {@linkplain ChildPaths#nameOf name}. */
     public void add(String source, Collection<String> key, JsonObject node) {
         if (isNeeded) {
-            keys.computeIfAbsent("/" + source, unused -> new HashSet<>()).addAll(key);
+            keys.computeIfAbsent("/" + source, _ -> new HashSet<>()).addAll(key);
             node.asMap().forEach((name, value) -> {
                 if (fields.contains(Cells.folded(name))) {
-                    members.computeIfAbsent(List.of(source, name), unused -> new LayerMember(source, name))
+                    members.computeIfAbsent(List.of(source, name), _ -> new LayerMember(source, name))
                             .add(value);
                 }
             });

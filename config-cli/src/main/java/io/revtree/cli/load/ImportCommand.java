@@ -155,7 +155,7 @@ public final class ImportCommand extends CommitCommand {
 
     private Outcome putAsStored(ImportInput given, String place, TreeConnection tree) {
         try {
-            TypedPath unused = tree.head().place(place);
+            TypedPath _ = tree.head().place(place);
         } catch (NodeNotFoundException e) {
             throw new NodeNotFoundException(
                     place,

@@ -71,7 +71,7 @@ public final class ApproveCommand extends ProposalCommand {
             throw usage("--withdraw removes your approval of any change; leave out --expect and --reads");
         }
         try (TreeConnection tree = openToWrite(author())) {
-            Review unused = review(tree, id, 0); // checks the id and --branch
+            Review _ = review(tree, id, 0); // checks the id and --branch
             Review left = tree.service().proposals().withdrawApproval(id, 0);
             note("proposal " + id + " does not have your approval; " + ProposalLines.state(left));
         }

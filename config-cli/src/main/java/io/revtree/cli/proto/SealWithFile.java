@@ -41,7 +41,7 @@ public record SealWithFile(String publicKey, @Nullable Keyring keyring) {
     /** Refuses a text that is not a public key, with a message that has a given beginning. */
     public static void check(String publicKey, String beginning) {
         try {
-            SecretCipher.Encrypter unused = SecretCipher.load().encrypter(publicKey);
+            SecretCipher.Encrypter _ = SecretCipher.load().encrypter(publicKey);
         } catch (IllegalArgumentException e) {
             throw new CommandFault(beginning + e.getMessage(), e);
         }

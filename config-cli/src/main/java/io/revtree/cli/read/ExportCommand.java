@@ -188,7 +188,7 @@ public final class ExportCommand extends RevealingCommand {
     private void keep(String folder, String commit, List<String> split, List<String> previous) {
         try (TreeConnection tree = openToWrite()) {
             try {
-                boolean unused = tree.service().keepExport(folder, commit, split);
+                boolean _ = tree.service().keepExport(folder, commit, split);
             } catch (RequestException e) {
                 if (e.reason() != RequestException.Reason.CONDITION_FAILED) {
                     throw e;
@@ -197,7 +197,7 @@ public final class ExportCommand extends RevealingCommand {
                     throw new CommandFault(e.getMessage() + "; nothing was exported", e);
                 }
                 // Only now, since a server of release 0.3 does not know the parameter.
-                boolean unused = tree.service().keepExport(folder, commit, split, previous);
+                boolean _ = tree.service().keepExport(folder, commit, split, previous);
             }
         } catch (ConfigException | StoreException e) {
             note("a prune before the first apply can drop the exported commit, since it cannot be kept: "

@@ -49,7 +49,7 @@ abstract class ReadCommand extends ServiceCommand {
     /** Throws NodeNotFoundException if a state has no node at a path. Containers always exist. */
     static void checkExists(TreeState state, String path) {
         if (!state.place(path).isContainer()) {
-            Message unused = state.get(path, 0);
+            Message _ = state.get(path, 0);
         }
     }
 }

@@ -32,7 +32,7 @@ public final class CommandEnd implements AutoCloseable {
     private void endWithProcess() {
         end();
         try {
-            boolean unused = closed.await(secondsMax, TimeUnit.SECONDS);
+            boolean _ = closed.await(secondsMax, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -87,7 +87,7 @@ public final class CommandEnd implements AutoCloseable {
     public void close() {
         closed.countDown();
         try {
-            boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
+            boolean _ = Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
             // The process is ending, and the hook is running.
         }

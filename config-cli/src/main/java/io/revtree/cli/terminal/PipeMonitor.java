@@ -23,7 +23,7 @@ public final class PipeMonitor implements AutoCloseable {
     /** Calls an action in another thread once nobody reads stdout any more. Does nothing if stdout is not a pipe. */
     public void onReaderGone(Runnable action) {
         if (tail != null) {
-            var unused = tail.onExit().thenAccept(ended -> {
+            var _ = tail.onExit().thenAccept(ended -> {
                 if (ended.exitValue() == BROKEN_PIPE) {
                     action.run();
                 }

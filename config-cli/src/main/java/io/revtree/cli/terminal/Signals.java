@@ -55,7 +55,7 @@ public final class Signals {
         Object before = swap(name, handler);
         return () -> {
             if (before != null) {
-                Object unused = swap(name, before);
+                Object _ = swap(name, before);
             }
         };
     }

@@ -26,7 +26,7 @@ public final class TerminalProgram {
         Registration leftToProgram = Signals.handle("INT", () -> {});
         try {
             Process process = builder.start();
-            var unused = process.onExit().thenRun(leftToProgram::close);
+            var _ = process.onExit().thenRun(leftToProgram::close);
             return process;
         } catch (IOException e) {
             leftToProgram.close();

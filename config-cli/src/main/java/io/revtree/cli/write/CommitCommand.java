@@ -127,7 +127,7 @@ public abstract class CommitCommand extends ServiceCommand {
     /** Opens the tree for the commit. */
     protected final TreeConnection open() {
         deadline.check();
-        Set<AdviceCode> unused = failOn.codes(terminal()); // a mistyped code is refused before an editor opens
+        Set<AdviceCode> _ = failOn.codes(terminal()); // a mistyped code is refused before an editor opens
         return openToCommit(author, key, dryRun);
     }
 

@@ -50,7 +50,7 @@ public final class SealCommand extends ServiceCommand {
         try (TreeConnection tree = openToRead()) {
             FieldPath place = NodeValues.path(field);
             // A wrong field is refused before the user types a value.
-            String unused = tree.head().seal(path, place, ByteString.EMPTY);
+            String _ = tree.head().seal(path, place, ByteString.EMPTY);
             boolean isBytes = SecretField.isBytes(tree.head(), path, place);
             ByteString value = ByteString.copyFrom(
                     SecretInput.read(terminal(), Text.plain(path + " " + place) + ": ", TreeHead.SEALED_BYTES_MAX));

@@ -25,7 +25,7 @@ public final class TakeOption {
     /** Returns the choices, or refuses one that names no side. */
     public List<String> choices() {
         try {
-            ConflictChoices unused = ConflictChoices.parse(choices);
+            ConflictChoices _ = ConflictChoices.parse(choices);
             return choices;
         } catch (IllegalArgumentException e) {
             throw new UsageFault("--take " + e.getMessage());

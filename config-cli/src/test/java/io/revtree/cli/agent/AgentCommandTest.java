@@ -77,7 +77,7 @@ class AgentCommandTest {
                         cli.file("fleet.proto", PROTO).toString())
                 .commit();
         try (KvStore first = KvStores.open("rocksdb:" + cli.store())) {
-            var unused = ConfigRoot.copy(first, store, progress -> {});
+            var _ = ConfigRoot.copy(first, store, progress -> {});
         }
         cli.with("REVTREE_STORE", address).runWith(TREE, "import", "-").commit();
         root = ConfigRoot.load(store);

@@ -100,7 +100,7 @@ class NetworkFaultsTest {
         site.add("c");
         var pruned = site.root.prune(Retention.lastCommits(1));
 
-        var unused = client.feed(null, "/**").watch(from, events::add);
+        var _ = client.feed(null, "/**").watch(from, events::add);
 
         assertThat(events.take()).as("%s", pruned).isInstanceOf(WatchEvent.Replaced.class);
         assertThatThrownBy(() -> client.at("main~2")).isInstanceOf(PrunedRevisionException.class);
@@ -143,7 +143,7 @@ class NetworkFaultsTest {
             site.assign("main", "/items/a", "n=" + i);
         }
 
-        var unused = client.feed(null, "/**").watch(from.id(), events::add);
+        var _ = client.feed(null, "/**").watch(from.id(), events::add);
 
         assertThat(((WatchEvent.Changed) events.take()).skippedFrom()).isEqualTo(from);
     }
@@ -152,7 +152,7 @@ class NetworkFaultsTest {
     void aWatchTellsOfItsDeletedBranch() throws Exception {
         var lab = site.root.branch("lab", "main");
         Feed feed = client.feed(lab.name(), "/**");
-        var unused = feed.watch(feed.start(null), events::add);
+        var _ = feed.watch(feed.start(null), events::add);
 
         site.root.deleteBranch("lab");
 

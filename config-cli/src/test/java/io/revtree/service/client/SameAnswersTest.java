@@ -373,7 +373,7 @@ class SameAnswersTest {
     void eachValueHasTheSchemaOfItsOwnState() {
         site.add("a");
         site.assign("main", "/items/a", "text=old");
-        var unused = site.root.branch("lab", "main");
+        var _ = site.root.branch("lab", "main");
         site.upgrade("lab", ServedSite.RENAMED);
         site.assign("lab", "/items/a", "title=theirs");
         site.assign("lab", "/items/a", "owner=ben");
@@ -396,7 +396,7 @@ class SameAnswersTest {
     @Test
     void aMergeHasASchemaThatIsNotStoredYet() {
         site.add("a");
-        var unused = site.root.branch("lab", "main");
+        var _ = site.root.branch("lab", "main");
         site.upgrade("lab", ServedSite.RENAMED);
         site.upgrade("main", ServedSite.WITH_OTHER_ANY);
         site.assign("lab", "/items/a", "owner=ben");

@@ -123,7 +123,7 @@ final class ServedSite implements AutoCloseable {
     /** Commits a schema on a branch, as another program does. */
     void upgrade(String branch, Schema schema) {
         try (ConfigRoot other = ConfigRoot.builder(store, schema).branch(branch).load()) {
-            var unused = other.upgradeSchema("upgrade");
+            var _ = other.upgradeSchema("upgrade");
         }
     }
 
@@ -132,11 +132,11 @@ final class ServedSite implements AutoCloseable {
         Edit[] edits = Arrays.stream(ids)
                 .map(id -> new Edit.Add("/items", item(local, id), false))
                 .toArray(Edit[]::new);
-        var unused = local.head(null).write(Write.Edits.of(edits), COMMIT);
+        var _ = local.head(null).write(Write.Edits.of(edits), COMMIT);
     }
 
     void assign(String branch, String path, String assignment) {
-        var unused = local.head(branch).write(assigning(path, assignment), COMMIT);
+        var _ = local.head(branch).write(assigning(path, assignment), COMMIT);
     }
 
     static Write assigning(String path, String assignment) {

@@ -61,7 +61,7 @@ public final class OlderMessages {
 
     private Set<Object> lost(ConfigPath path, Message older) {
         Set<Object> values = new HashSet<>();
-        byte[] unused = converted(path, older, effect -> {
+        byte[] _ = converted(path, older, effect -> {
             if (!(effect instanceof Rewritten each) || each.value().problem() != null) {
                 values.add(effect.value());
             }

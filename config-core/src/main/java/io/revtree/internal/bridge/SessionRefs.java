@@ -49,6 +49,6 @@ public final class SessionRefs {
 
     /** Deletes a session, whatever its value. */
     public void delete(String id) {
-        boolean unused = new RefWriter(repository.store()).delete(PREFIX + id);
+        boolean _ = new RefWriter(repository.store()).delete(PREFIX + id);
     }
 }

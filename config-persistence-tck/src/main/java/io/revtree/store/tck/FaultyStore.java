@@ -363,7 +363,7 @@ public final class FaultyStore extends ForwardingStore {
             case UNAVAILABLE -> throw new StoreUnavailableException(decision.message());
             case LOST_REQUEST -> {}
             case LOST_ANSWER -> {
-                R unused = whole.get();
+                R _ = whole.get();
             }
             case TORN -> executePartly.accept(decision.random());
             case LANDS_LATE ->

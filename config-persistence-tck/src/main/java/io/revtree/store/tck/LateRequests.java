@@ -26,7 +26,7 @@ final class LateRequests {
         List<Request> due = take(call);
         for (Request request : due) {
             try {
-                Object unused = request.work.get();
+                Object _ = request.work.get();
             } catch (StoreException e) {
                 // The caller is no longer waiting for the result.
             }

@@ -35,7 +35,7 @@ final class EarlierWaveRows {
             return false;
         }
         Header earlier = converted(world, present.toBuilder());
-        Tree unused = side.commit(tree -> Tree.of(tree.context(), earlier));
+        Tree _ = side.commit(tree -> Tree.of(tree.context(), earlier));
         return true;
     }
 

@@ -205,7 +205,7 @@ final class ScriptedInstance {
                     .setHolder(holder)
                     .setTime(ChronoUnit.MICROS.between(Instant.EPOCH, world.thread.instant()))
                     .build();
-            boolean unused = world.store.compareAndSetRef(LEASE, stored, next.toByteArray());
+            boolean _ = world.store.compareAndSetRef(LEASE, stored, next.toByteArray());
         }
     }
 }

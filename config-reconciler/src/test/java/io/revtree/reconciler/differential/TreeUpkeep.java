@@ -126,7 +126,7 @@ final class TreeUpkeep {
     void prune() {
         world.shell.prune(Retention.lastCommits(world.any(1, 1, 2, 5)).grace(Duration.ZERO));
         if (world.chance(70)) {
-            var unused = world.shell.collectGarbage();
+            var _ = world.shell.collectGarbage();
         }
     }
 

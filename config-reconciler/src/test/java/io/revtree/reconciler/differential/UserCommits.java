@@ -407,7 +407,7 @@ final class UserCommits {
                     "reach", world.adapter.reach(world.shell, world.branch(), readable, change)));
         }
         world.transcript.attempt(() -> {
-            var unused = change.apply(world.branch().with(deadline == null ? options : options.deadline(deadline)))
+            var _ = change.apply(world.branch().with(deadline == null ? options : options.deadline(deadline)))
                     .submit();
             Commit head = world.branch().head().commit();
             world.transcript.answer("head", head.sequence(), head.id());

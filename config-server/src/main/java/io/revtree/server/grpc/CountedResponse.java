@@ -58,7 +58,7 @@ final class CountedResponse extends Response.Wrapper {
             before = lastWrite;
             lastWrite = own;
         }
-        var unused =
+        var _ =
                 before.thenRun(() -> super.write(isLast, content, Callback.from(() -> own.complete(null), counting)));
     }
 

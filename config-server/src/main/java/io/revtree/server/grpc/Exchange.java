@@ -65,7 +65,7 @@ final class Exchange {
         this.memory = memory;
         this.audit = audit;
         this.room = limits.replyRoom(request);
-        var unused = ended.whenComplete((nothing, fault) -> {
+        var _ = ended.whenComplete((nothing, fault) -> {
             this.response.end();
             releaseUnlessWorking();
             if (fault != null) {

@@ -59,7 +59,7 @@ final class GrpcWatches {
                 RequestFields.optional(request.getFrom()));
         ((ServerCallStreamObserver<byte[]>) out).setOnCancelHandler(() -> {}); // or a later event would throw
         Runnable close = watches.open(watch, exchange.admission(), FORMAT, new Sink(exchange, out));
-        var unused = exchange.ended().whenCompleteAsync((nothing, fault) -> close.run(), threads);
+        var _ = exchange.ended().whenCompleteAsync((nothing, fault) -> close.run(), threads);
     }
 
     private final class Sink implements EventSink {
@@ -93,7 +93,7 @@ final class GrpcWatches {
                 return;
             }
             // In another thread, since the library must not be called from within its own write.
-            var unused = exchange.response().written().thenRunAsync(sent::succeeded, threads);
+            var _ = exchange.response().written().thenRunAsync(sent::succeeded, threads);
         }
 
         @Override

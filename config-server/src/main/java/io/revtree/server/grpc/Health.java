@@ -90,7 +90,7 @@ final class Health implements ServerInterceptor, AutoCloseable {
     private <Q, A> Watch<Q, A> watch(ServerCall<Q, A> call) {
         Watch<Q, A> watch = new Watch<>(call);
         watches.add(watch);
-        var unused = Exchange.current().ended().whenComplete((nothing, fault) -> watches.remove(watch));
+        var _ = Exchange.current().ended().whenComplete((nothing, fault) -> watches.remove(watch));
         if (checks.isShutdown()) { // meanwhile, and perhaps without seeing this call
             watch.end();
         }

@@ -121,7 +121,7 @@ public final class JsonCost {
     static void forEachEditedPath(byte[] json, Consumer<String> edited, Consumer<String> moved) {
         JsonCost body = new JsonCost(json, null, edited);
         body.movedPaths = moved;
-        long unused = body.scan();
+        long _ = body.scan();
     }
 
     private long scan() {

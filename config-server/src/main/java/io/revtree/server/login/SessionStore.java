@@ -154,7 +154,7 @@ public final class SessionStore {
             }
             Map<String, String> content = SealedSession.open(cookie, value);
             if (content != null && age(value) > REWRITE_SECONDS) {
-                boolean unused = unlessRefused("a session could not be extended", () -> write(value, content));
+                boolean _ = unlessRefused("a session could not be extended", () -> write(value, content));
             }
             return content;
         }
@@ -175,7 +175,7 @@ public final class SessionStore {
         @Override
         public void delete() {
             // A logout that the store has not taken must not appear to succeed.
-            boolean unused = call(() -> {
+            boolean _ = call(() -> {
                 refs.delete(id);
                 return true;
             });

@@ -176,7 +176,7 @@ final class IssuerSession implements Sessions.Session {
             }
             throw new IssuerFault("a session ends with its token, since " + e.getMessage(), e);
         } finally {
-            boolean unused = record.replace(claimed.content(issuer.settings()), next.content(issuer.settings()));
+            boolean _ = record.replace(claimed.content(issuer.settings()), next.content(issuer.settings()));
         }
     }
 

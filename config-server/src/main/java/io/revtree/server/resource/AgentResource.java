@@ -166,7 +166,7 @@ public final class AgentResource {
                     answer::complete);
             call.request().addFailureListener(fault -> leave.run());
             Scheduler.Task end = call.request().getComponents().getScheduler().schedule(leave, wait);
-            var unused = answer.thenAcceptAsync(
+            var _ = answer.thenAcceptAsync(
                     delivery -> {
                         end.cancel();
                         if (delivery == null) {
@@ -195,7 +195,7 @@ public final class AgentResource {
         }
 
         void acknowledge(CompletableFuture<Void> recorded) {
-            var unused = recorded.whenCompleteAsync(
+            var _ = recorded.whenCompleteAsync(
                     (nothing, fault) -> {
                         if (fault == null) {
                             send(Reply.empty(204));

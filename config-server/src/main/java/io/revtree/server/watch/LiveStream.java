@@ -66,7 +66,7 @@ final class LiveStream {
         boolean differs = !shared.commit().equals(checked) && !shared.version().equals(sent);
         checked = shared.commit();
         if (differs) {
-            byte[] unused = shared.valueFrame(null); // so that a value which is too large fails once for all
+            byte[] _ = shared.valueFrame(null); // so that a value which is too large fails once for all
         } else if (!isTick) {
             return;
         }

@@ -52,7 +52,7 @@ public final class LiveStreams {
     }
 
     void start(long tickMillis) {
-        var unused = thread.scheduleWithFixedDelay(() -> update(true), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(() -> update(true), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Sends the first value, or throws before the response begins. */

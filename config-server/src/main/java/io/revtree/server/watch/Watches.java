@@ -60,7 +60,7 @@ public final class Watches implements AutoCloseable {
     /** Sends heart-beats from now on, with this time between them. */
     public void start(Scheduler scheduler, long millis) {
         long pause = Math.max(1, Math.min(millis, CHECK_MILLIS_MAX));
-        var unused = checks.scheduleWithFixedDelay(this::check, pause, pause, TimeUnit.MILLISECONDS);
+        var _ = checks.scheduleWithFixedDelay(this::check, pause, pause, TimeUnit.MILLISECONDS);
         scheduleBeat(scheduler, millis);
         live.start(pause);
     }

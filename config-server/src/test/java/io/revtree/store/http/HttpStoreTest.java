@@ -181,7 +181,7 @@ class HttpStoreTest {
         });
         CompletableFuture<String> hinted = new CompletableFuture<>();
         RefHints hints = new RefHints();
-        var unused = hints.add("x", hinted::complete);
+        var _ = hints.add("x", hinted::complete);
         StoreClient client = new StoreClient(
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(),
                 URI.create(url + "/v1/store/"),

@@ -60,7 +60,7 @@ public final class Patterns {
      */
     public void check(String pattern) {
         if (!warnIfRemoved(pattern)) {
-            Region unused = region(List.of(pattern));
+            Region _ = region(List.of(pattern));
         }
     }
 

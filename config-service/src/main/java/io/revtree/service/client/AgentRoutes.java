@@ -136,7 +136,7 @@ public final class AgentRoutes {
         Connection connection = new Connection(way, credentials, answers);
         HttpURLConnection http =
                 connection.connect(credentials.token(), request, "application/json", request.body().length);
-        var unused = result.thenAccept(end -> {
+        var _ = result.thenAccept(end -> {
             if (!end.isAnswered()) {
                 Connection.startDaemon("revtree-request", http::disconnect); // that can wait for the reading thread
             }

@@ -196,7 +196,7 @@ final class Connection {
             startDaemon("revtree-request", sending);
         }
         try {
-            var unused = sending.get(
+            var _ = sending.get(
                     address.requestTimeout().toMillis() * (1 + body.length / LARGE_BODY_BYTES), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException(reason(Objects.requireNonNullElse(e.getCause(), e)), e);

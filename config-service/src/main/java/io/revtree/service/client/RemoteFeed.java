@@ -41,7 +41,7 @@ final class RemoteFeed implements Feed {
         this.branch = head.branch();
         this.pattern = pattern;
         this.newest = head.commit().id();
-        var unused = connection.send(request(newest), EVENTS, response -> {
+        var _ = connection.send(request(newest), EVENTS, response -> {
             response.disconnect();
             return true;
         });
@@ -128,7 +128,7 @@ final class RemoteFeed implements Feed {
                     deliver(new WatchEvent.Replaced(head));
                     after = head.commit().id();
                 }
-                var unused = connection.send(request(after), EVENTS, response -> {
+                var _ = connection.send(request(after), EVENTS, response -> {
                     try {
                         read(new EventReader(response.getInputStream()));
                         return true;
@@ -213,7 +213,7 @@ final class RemoteFeed implements Feed {
 
         @Override
         public void onRefusal(Consumer<RuntimeException> action) {
-            var unused = refusal.thenAccept(action);
+            var _ = refusal.thenAccept(action);
         }
 
         /** Ends the watch, and waits for a call of the listener in another thread. */

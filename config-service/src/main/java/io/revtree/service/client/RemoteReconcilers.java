@@ -64,7 +64,7 @@ record RemoteReconcilers(Connection connection) implements Reconcilers {
         try {
             return connection.call(new GetTarget(checked(name), path, 0)).target();
         } catch (ReconcilerException e) {
-            var unused = status(name); // throws if the reconciler is the one that is missing
+            var _ = status(name); // throws if the reconciler is the one that is missing
             return null;
         }
     }

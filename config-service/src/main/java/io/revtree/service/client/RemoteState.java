@@ -228,7 +228,7 @@ class RemoteState implements TreeState {
         if (!schema.secretFields().isEmpty()) { // a refused value must not reach a URL, which proxies log
             JsonCodec codec =
                     new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> schema.secretFields());
-            ValueFilter unused = new ValueFilter(search.where(), schema.typesOf(search.pattern()), schema, codec);
+            ValueFilter _ = new ValueFilter(search.where(), schema.typesOf(search.pattern()), schema, codec);
         }
         String at = commit.id().toString();
         return pages(

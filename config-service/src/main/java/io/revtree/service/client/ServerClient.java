@@ -88,7 +88,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     /** Returns the connection once a state has come over it. That proves a server of this API, and brings a schema. */
     private Connection checked() {
-        String unused = branch();
+        String _ = branch();
         return connection;
     }
 
@@ -229,7 +229,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public void deleteRef(RefKind kind, String name, RefCondition condition) {
-        var unused = checked().send(writing("DELETE", kind, name, condition), "application/json", response -> true);
+        var _ = checked().send(writing("DELETE", kind, name, condition), "application/json", response -> true);
     }
 
     private static ApiRequest writing(String method, RefKind kind, String name, RefCondition condition) {
@@ -280,7 +280,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public Schema schemaOf(Descriptor type) {
-        var unused = checked();
+        var _ = checked();
         return answers.schemas().of(type);
     }
 

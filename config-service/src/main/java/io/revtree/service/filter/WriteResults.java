@@ -165,7 +165,7 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
 
     private boolean isPlace(String path) {
         try {
-            ConfigPath unused = state.canonicalPath(path);
+            ConfigPath _ = state.canonicalPath(path);
             return true;
         } catch (NodeNotFoundException e) {
             return false;

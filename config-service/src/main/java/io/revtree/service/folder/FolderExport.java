@@ -232,7 +232,7 @@ public final class FolderExport {
             return;
         }
         try {
-            FolderOutcome unused = plan(new Folder(name, layout.patterns.patterns(), null, Map.of()), compared -> {});
+            FolderOutcome _ = plan(new Folder(name, layout.patterns.patterns(), null, Map.of()), compared -> {});
         } catch (ConfigException e) {
             if (RequestException.isForbidden(e)) { // rights are judged first; the rest of this plan means nothing
                 throw e;
@@ -388,7 +388,7 @@ public final class FolderExport {
                 .filter(file -> due.containsKey(file.path()))
                 .collect(Collectors.toMap(NodeFile::path, file -> file));
         due.forEach((path, content) -> {
-            String name = names.computeIfAbsent(path, unused -> free.newName(path, content, format));
+            String name = names.computeIfAbsent(path, _ -> free.newName(path, content, format));
             NodeFile file = existing.get(path);
             String before = folder.texts().get(name);
             Message written = files.nodes().get(path.toString());

@@ -84,7 +84,7 @@ public final class FolderHistory {
         if (layout != null) {
             FolderNames free = new FolderNames(layout.top);
             TreeFiles.read(next, layout, SILENT).forEach((path, content) -> {
-                boolean unused = addSpellings(path);
+                boolean _ = addSpellings(path);
                 written.add(remember(new File(free.newName(path, content, format), path, content)));
             });
         }

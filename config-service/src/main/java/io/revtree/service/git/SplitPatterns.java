@@ -31,7 +31,7 @@ final class SplitPatterns {
         this.newest = newest;
         this.given = List.copyOf(given);
         if (!given.isEmpty()) {
-            FilePatterns unused = FilePatterns.of(newest, TopNames.canonical(newest, given));
+            FilePatterns _ = FilePatterns.of(newest, TopNames.canonical(newest, given));
         }
     }
 

@@ -100,7 +100,7 @@ final class ReceiverLoop {
                 }
             }
         } finally {
-            boolean unused = Thread.interrupted();
+            boolean _ = Thread.interrupted();
             release();
             if (hints != null) {
                 hints.close();

@@ -129,7 +129,7 @@ final class ApprovalTally {
                     .distinct()
                     .limit(NAMES_MAX)
                     .toList();
-            groups.computeIfAbsent(new Awaited(lack.approvals, names, lack.required), unused -> new ArrayList<>())
+            groups.computeIfAbsent(new Awaited(lack.approvals, names, lack.required), _ -> new ArrayList<>())
                     .add(lack.place.path());
         }
         return Stream.concat(

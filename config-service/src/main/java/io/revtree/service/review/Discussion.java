@@ -37,7 +37,7 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
         Map<String, Boolean> byCommits = new HashMap<>();
         Predicate<StoredComment> readsItsChange = each -> view.permit().readsAll()
                 || (!changeId.isEmpty() && changeId.equals(each.getChange()))
-                || byCommits.computeIfAbsent(each.getBase() + each.getHead(), unused -> readsChangeOf(each));
+                || byCommits.computeIfAbsent(each.getBase() + each.getHead(), _ -> readsChangeOf(each));
         List<Comment> readable = all.stream()
                 .filter(each -> each.getIsShared() || (mayRead && readsItsChange.test(each)))
                 .map(this::shown)

@@ -310,7 +310,7 @@ public final class RootProposals implements Proposals {
     /** Records a landing. The commit must not appear to fail if that is left to a later request. */
     private void settle(Entry entry) {
         try {
-            Entry unused = records.find(entry.getId());
+            Entry _ = records.find(entry.getId());
         } catch (ConfigException | StoreException e) {
             LOG.warn("proposal {} has landed, and a later request records that: {}", entry.getId(), e.getMessage());
         }

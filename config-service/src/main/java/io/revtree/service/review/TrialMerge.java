@@ -152,7 +152,7 @@ final class TrialMerge {
             return mismatch;
         }
         try {
-            var unused = Bridge.renumbered(
+            var _ = Bridge.renumbered(
                     root.at(base.toString()).schema(),
                     root.at(head.toString()).schema(),
                     root.at(entry.getInto()).schema());
@@ -238,7 +238,7 @@ final class TrialMerge {
     }
 
     private void checkRights(CommitGuard.Change judged) {
-        CommitOptions unused = guard().options(); // refuses a caller who may write nothing there
+        CommitOptions _ = guard().options(); // refuses a caller who may write nothing there
         guard().judge(judged);
     }
 

@@ -87,7 +87,7 @@ final class Deciding {
                     && hasSameChildren(conflict, seen, head);
         };
         Map<Conflict, MergeChoice> decided = new HashMap<>();
-        ConfigPreview unused = revert.apply(conflict ->
+        ConfigPreview _ = revert.apply(conflict ->
                         isUnchanged.test(conflict) ? decided.computeIfAbsent(conflict, decide) : MergeChoice.LEAVE)
                 .preview();
         return revert.apply(conflict ->

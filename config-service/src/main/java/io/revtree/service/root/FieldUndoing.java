@@ -84,7 +84,7 @@ final class FieldUndoing implements UndoEdits {
     @Override
     public void accept(ConfigTransaction transaction) {
         NestedValue place = NodeValues.own(NodeValues.of(schema, node), field);
-        NestedValue unused = NodeValues.toEdit(NodeValues.of(schema, node), field);
+        NestedValue _ = NodeValues.toEdit(NodeValues.of(schema, node), field);
         value = place;
         edits = transaction;
         Change change;

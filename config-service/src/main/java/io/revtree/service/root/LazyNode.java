@@ -67,7 +67,7 @@ final class LazyNode extends AbstractMessage {
 
     /** Reads a node with its descendants and keeps nothing, for the faults that this brings out. */
     static void readThrough(ConfigSnapshot snapshot, String path, int depth) {
-        int unused = (depth == 0 ? snapshot.get(path, 0) : of(snapshot, path, depth)).getSerializedSize();
+        int _ = (depth == 0 ? snapshot.get(path, 0) : of(snapshot, path, depth)).getSerializedSize();
     }
 
     /** @param depth the levels of children, or -1 for all; not 0 */

@@ -49,7 +49,7 @@ final class PositionGuard {
             return;
         }
         RevisionId hash = transaction.revision(edit.path(), 0);
-        if (!firstHashes.computeIfAbsent(edit, unused -> hash).equals(hash)) {
+        if (!firstHashes.computeIfAbsent(edit, _ -> hash).equals(hash)) {
             throw new ShiftedElementException(
                     edit.path(),
                     byPosition.toString(),

@@ -103,7 +103,7 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
                             ? spelled(edit.path()).equals(value.path)
                                     && tried.computeIfAbsent(
                                                     edit,
-                                                    unused -> setWithout(
+                                                    _ -> setWithout(
                                                             waiting, value.path, head.editRun(Write.Edits.of(edit))))
                                             .test(value)
                             : edit instanceof Edit.PutChildren

@@ -201,7 +201,7 @@ final class RootFeed implements Feed {
     @Override
     public boolean isDeleted() {
         try {
-            var unused = branch.refresh();
+            var _ = branch.refresh();
             return false;
         } catch (RuntimeException e) { // a watch outlasts other faults, such as a store that is away
             return e instanceof RevisionNotFoundException && !(e instanceof PrunedRevisionException);

@@ -213,7 +213,7 @@ public final class RootService implements TreeService {
         }
         ConfigDiff effective = Bridge.CORE.effective(own, permit::refusal);
         if (filter.hides()) { // a hidden layer is refused before the answer begins
-            var unused = effective.changesWithin(Objects.requireNonNullElse(request.path(), "/"), 1);
+            var _ = effective.changesWithin(Objects.requireNonNullElse(request.path(), "/"), 1);
         }
         return effective;
     }

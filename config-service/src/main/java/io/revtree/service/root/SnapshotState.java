@@ -159,7 +159,7 @@ class SnapshotState implements TreeState {
 
     static boolean isPlace(ConfigSnapshot snapshot, String path) {
         try {
-            var unused = snapshot.canonicalPath(path);
+            var _ = snapshot.canonicalPath(path);
             return true;
         } catch (NodeNotFoundException e) {
             return false; // a plain field of the node

@@ -283,7 +283,7 @@ public final class DataShape {
     /** Returns the shape that takes the values of a name. */
     public DataShape member(String name) {
         if (entries == null && (members.size() < NAMES_MAX || members.containsKey(name))) {
-            return members.computeIfAbsent(name, unused -> new DataShape());
+            return members.computeIfAbsent(name, _ -> new DataShape());
         }
         return becomeMap();
     }
@@ -318,7 +318,7 @@ public final class DataShape {
     }
 
     private void mergeMember(String name, DataShape other) {
-        addMember(name, unused -> null, shape -> shape.merge(other));
+        addMember(name, _ -> null, shape -> shape.merge(other));
     }
 
     /** Returns the shape of nodes whose only field holds these objects as a map. */

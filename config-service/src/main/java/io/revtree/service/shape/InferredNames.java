@@ -96,7 +96,7 @@ public final class InferredNames {
             }
         }
         names.forEach(name ->
-                fields.computeIfAbsent(name, unused -> numbered(snake(name), "_", field -> taken.add(folded(field)))));
+                fields.computeIfAbsent(name, _ -> numbered(snake(name), "_", field -> taken.add(folded(field)))));
         return fields;
     }
 

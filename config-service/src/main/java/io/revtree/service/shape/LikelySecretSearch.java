@@ -90,7 +90,7 @@ public final class LikelySecretSearch {
     }
 
     private DataShape shapeOf(Message node) {
-        return shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape());
+        return shapes.computeIfAbsent(node.getDescriptorForType(), _ -> new DataShape());
     }
 
     /** Passes each text in a value to an action, with the shape of its place. */
@@ -114,7 +114,7 @@ public final class LikelySecretSearch {
     }
 
     private boolean isNew(String text, DataShape shape) {
-        Set<String> known = judged.computeIfAbsent(shape, unused -> new HashSet<>());
+        Set<String> known = judged.computeIfAbsent(shape, _ -> new HashSet<>());
         return known.size() >= TEXTS_KEPT_MAX || known.add(text);
     }
 

@@ -178,7 +178,7 @@ public final class LikelySecrets {
                     && !shape.has(ValueTrait.MODE)) {
                 shape.mark(
                         ValueTrait.BLANK_SECRET,
-                        unused -> shape.evidence(ValueTrait.TEXT)
+                        _ -> shape.evidence(ValueTrait.TEXT)
                                 .or(() -> shape.evidence(ValueTrait.NULL))
                                 .orElse(null));
             }
@@ -191,7 +191,7 @@ public final class LikelySecrets {
         Optional<ValueTrait> kind =
                 literalsUnder(name).stream().filter(values::has).findFirst();
         kind.ifPresent(found ->
-                marked.mark(ValueTrait.SECRET, unused -> values.evidence(found).orElse(null)));
+                marked.mark(ValueTrait.SECRET, _ -> values.evidence(found).orElse(null)));
         return kind.isPresent();
     }
 

@@ -69,7 +69,7 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
                     + " does not name one value; write a field path, as in bgp.asn or routes[name=web].cluster");
         }
         ValueFilter unusedFilter = new ValueFilter(List.of(condition), List.of(type), schema, empty.codec());
-        NestedValue unused = NodeValues.checked(() -> empty.refusingChildren(parsed.path()));
+        NestedValue _ = NodeValues.checked(() -> empty.refusingChildren(parsed.path()));
         return parsed.path();
     }
 

@@ -61,7 +61,7 @@ final class TableHeader {
     }
 
     private void add(String type, TableColumn column) {
-        List<TableColumn> columns = byType.computeIfAbsent(type, unused -> new ArrayList<>());
+        List<TableColumn> columns = byType.computeIfAbsent(type, _ -> new ArrayList<>());
         for (TableColumn other : columns) {
             if (column.field().startsWith(other.field()) || other.field().startsWith(column.field())) {
                 throw RequestException.unfit(column.heading() + " sets the same field as column " + (other.index() + 1)

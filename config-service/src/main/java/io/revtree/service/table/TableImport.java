@@ -126,7 +126,7 @@ public final class TableImport {
             if (node != null) {
                 nodes.add(node);
             } else if (header.pathColumn() < 0) {
-                RowValues unused = assign(row, DynamicMessage.getDefaultInstance(type)); // for its other errors
+                RowValues _ = assign(row, DynamicMessage.getDefaultInstance(type)); // for its other errors
             }
         }
         if (named != null) {

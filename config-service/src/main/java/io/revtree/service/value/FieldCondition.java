@@ -91,9 +91,9 @@ public record FieldCondition(Operator operator, FieldAssignment operands) {
                     + ", without quotes or a further =");
         }
         if (!operator.isEquality()) {
-            Predicate<NestedValue> unused = ScalarComparison.of(this, place);
+            Predicate<NestedValue> _ = ScalarComparison.of(this, place);
         } else if (!operands.isNull()) {
-            Object unused = operands.valueFor(place);
+            Object _ = operands.valueFor(place);
         }
     }
 }

@@ -72,7 +72,7 @@ final class SearchedPath {
             throw RequestException.unfit(wanted.written() + ": only an edit takes [+]; [*] stands for any element");
         }
         if (!wanted.path().steps().stream().allMatch(FieldPath.Name.class::isInstance)) {
-            NestedValue unused = NodeValues.checked(() -> emptyNode.refusingChildren(wanted.path()));
+            NestedValue _ = NodeValues.checked(() -> emptyNode.refusingChildren(wanted.path()));
         }
         return new SearchedPath(condition, schema, condition.comparesValue()).walk(emptyNode, new Start(0, false));
     }
@@ -123,7 +123,7 @@ final class SearchedPath {
                     FieldCondition.Operator.EQUAL,
                     new FieldAssignment(match.field(), NodeValues.path(match.field()), "null"));
             try {
-                NestedValue unused =
+                NestedValue _ =
                         new SearchedPath(key, schema, !match.value().isEmpty()).walk(element, new Start(0, isMarked));
             } catch (RequestException e) {
                 refusedSteps.put(e, i);
@@ -208,7 +208,7 @@ final class SearchedPath {
         }
         if (start.step() + 1 < steps.size() && !schema.secretFields().isEmpty()) {
             try {
-                NestedValue unused = inAny(codec, new Start(start.step() + 1, start.isMarked()));
+                NestedValue _ = inAny(codec, new Start(start.step() + 1, start.isMarked()));
             } catch (RequestException e) {
                 // A Struct can have the rest of the path.
             }

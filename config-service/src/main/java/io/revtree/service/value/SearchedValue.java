@@ -99,7 +99,7 @@ final class SearchedValue implements Predicate<Message> {
         Object kind = found.field() == null ? found.messageType() : found.field();
         return kind != null
                 && comparisons
-                        .computeIfAbsent(kind, unused -> comparison(found))
+                        .computeIfAbsent(kind, _ -> comparison(found))
                         .test(found);
     }
 

@@ -99,7 +99,7 @@ public final class SourceMap {
                     this,
                     path,
                     List.of(),
-                    (unused, written) -> new Value(
+                    (_, written) -> new Value(
                             new FieldPositions(NodeValues.of(schema, place.replacedBy(value))),
                             place.pathByPositions(),
                             written));
@@ -213,7 +213,7 @@ public final class SourceMap {
                     ? null
                     : children.computeIfAbsent(
                             segment,
-                            unused -> message.getField(field) instanceof List<?> list
+                            _ -> message.getField(field) instanceof List<?> list
                                     ? new Container(schema, child, list, member.elements(), 0)
                                     : new Node(schema, child, (Message) message.getField(field), member));
         }
@@ -290,7 +290,7 @@ public final class SourceMap {
             if (way.isEmpty() || !way.getLast().pathByPositions().startsWith(place)) {
                 return null;
             }
-            place.steps().forEach(unused -> way.pop());
+            place.steps().forEach(_ -> way.pop());
             return values.follow(way, written);
         }
     }

@@ -113,7 +113,7 @@ public final class ValueFilter implements Predicate<Message> {
         if (argument.indexOf('=', operator) > operator + 1) {
             try {
                 FieldCondition ofKey = FieldCondition.equality(argument, type, json);
-                Predicate<Message> unused = SearchedValue.of(ofKey, type, schema);
+                Predicate<Message> _ = SearchedValue.of(ofKey, type, schema);
                 return ofKey;
             } catch (RequestException | SecretException e) {
                 // The equals sign belongs to the value.

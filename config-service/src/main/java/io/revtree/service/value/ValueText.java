@@ -186,7 +186,7 @@ public final class ValueText {
 
     private static boolean leadsInto(NestedValue map, String path) {
         try {
-            NestedValue unused = map.toEdit(FieldPath.parse(path));
+            NestedValue _ = map.toEdit(FieldPath.parse(path));
             return true;
         } catch (InvalidPathException e) {
             return false;

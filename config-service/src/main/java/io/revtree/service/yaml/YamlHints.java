@@ -23,7 +23,7 @@ public final class YamlHints {
 
     /** Notes that a name, such as the integer key of a map, gets no quotes in YAML. */
     public void unquote(JsonObject object, String name) {
-        unquotedNames.computeIfAbsent(object, unused -> new HashSet<>()).add(name);
+        unquotedNames.computeIfAbsent(object, _ -> new HashSet<>()).add(name);
     }
 
     public boolean isUnquoted(JsonObject object, String name) {

@@ -72,7 +72,7 @@ final class YamlReader {
     }
 
     private void noteQuoted(JsonObject mapping, String name) {
-        quotedNames.computeIfAbsent(mapping, unused -> new HashSet<>()).add(name);
+        quotedNames.computeIfAbsent(mapping, _ -> new HashSet<>()).add(name);
     }
 
     /** Returns whether a mapping is the outermost one of a document, and has an anchor in the value of a member. */
@@ -116,7 +116,7 @@ final class YamlReader {
         anchors.end(event, node);
         if (event.getAnchor().isPresent() && open.peekLast() instanceof Mapping top && top.name != null) {
             anchorMembers
-                    .computeIfAbsent(top.members, unused -> new HashSet<>())
+                    .computeIfAbsent(top.members, _ -> new HashSet<>())
                     .add(top.name);
         }
         return node;

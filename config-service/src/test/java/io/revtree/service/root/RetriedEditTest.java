@@ -55,7 +55,7 @@ class RetriedEditTest {
         EditRun run = new EditRun(
                 Write.Edits.of(edits), root.head(), root::schemaOf, new JsonCodec(Network.getDescriptor()), Region.ALL);
         AtomicBoolean isFirstTry = new AtomicBoolean(true);
-        var unused = root.prepare(transaction -> {
+        var _ = root.prepare(transaction -> {
                     run.accept(transaction);
                     if (isFirstTry.getAndSet(false)) {
                         root.update(ADAPTER, other);

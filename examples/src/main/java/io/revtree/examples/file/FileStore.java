@@ -75,7 +75,7 @@ final class FileStore implements KvStore {
     }
 
     private void write(Runnable change) {
-        boolean unused = use(() -> {
+        boolean _ = use(() -> {
             change.run();
             file.commit();
             file.sync();

@@ -131,7 +131,7 @@ class TutorialIT {
         text = TIME.matcher(text).replaceAll("<time>");
         text = GAP.matcher(TERMINAL_LINE.matcher(text).replaceAll("")).replaceAll("<gap>");
         return COMMIT_ID.matcher(text).replaceAll(id -> {
-            int number = commits.computeIfAbsent(id.group().substring(0, SHORT_ID_DIGITS), unused -> commits.size());
+            int number = commits.computeIfAbsent(id.group().substring(0, SHORT_ID_DIGITS), _ -> commits.size());
             return "<commit " + number + ", " + id.group().length() + " digits>";
         });
     }

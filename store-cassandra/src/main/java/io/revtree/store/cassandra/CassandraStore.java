@@ -137,7 +137,7 @@ final class CassandraStore implements KvStore {
         }
         setup.create();
         long date = setup.clock().micros();
-        Map<BlobId, AsyncResultSet> unused = writing(() -> requests.executeAll(
+        Map<BlobId, AsyncResultSet> _ = writing(() -> requests.executeAll(
                 blobs.keySet(),
                 id -> setup.statements()
                         .writeBlob
@@ -163,7 +163,7 @@ final class CassandraStore implements KvStore {
             throw new IllegalArgumentException(
                     before + " lies ahead of the store's clock; use a moment that moment() has returned");
         }
-        Map<BlobId, AsyncResultSet> unused = writing(() -> requests.executeAll(
+        Map<BlobId, AsyncResultSet> _ = writing(() -> requests.executeAll(
                 ids, id -> setup.statements().deleteBlob.bind(before.value() - 1, settings.tree(), bytes(id))));
     }
 

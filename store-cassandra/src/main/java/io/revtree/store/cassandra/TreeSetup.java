@@ -74,7 +74,7 @@ final class TreeSetup {
     /** Creates the keyspace, the tables and the tree's settings, as far as they are missing. */
     void create() {
         if (clock == null) {
-            WriteClock unused = ReadRetries.read(timeout, remaining -> tryCreate());
+            WriteClock _ = ReadRetries.read(timeout, remaining -> tryCreate());
         }
     }
 

@@ -86,7 +86,7 @@ record ConsulUrl(
         List<HostPort> hosts = url.hosts(defaultPort);
         for (HostPort host : hosts) {
             try {
-                HttpUrl.Builder unused = new HttpUrl.Builder().host(host.host());
+                HttpUrl.Builder _ = new HttpUrl.Builder().host(host.host());
             } catch (IllegalArgumentException e) {
                 throw new InvalidStoreUrlException(
                         "the URL names the host " + host + ", which is not a valid name; correct it", e);

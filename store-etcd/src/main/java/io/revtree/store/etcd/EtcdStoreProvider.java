@@ -119,7 +119,7 @@ public final class EtcdStoreProvider implements KvStoreProvider {
             }
             return new EtcdLogin(user, password);
         };
-        EtcdLogin unused = login.get(); // refuses what is missing
+        EtcdLogin _ = login.get(); // refuses what is missing
         return login;
     }
 

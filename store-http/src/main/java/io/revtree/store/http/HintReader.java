@@ -42,7 +42,7 @@ final class HintReader implements AutoCloseable {
     void start() {
         thread.start("revtree-hints", this::read);
         try {
-            boolean unused = connected.await(client.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
+            boolean _ = connected.await(client.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

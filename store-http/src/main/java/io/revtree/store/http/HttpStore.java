@@ -75,7 +75,7 @@ final class HttpStore implements KvStore {
     private <T extends @Nullable Object> T write(StoreRoute operation, StoreClient.Body body, Result<T> result) {
         checkOpen();
         if (System.nanoTime() - usedNanos > IDLE_NANOS) {
-            StoreLimits unused = read(StoreRoute.LIMITS, out -> {}, HttpStore::readLimits);
+            StoreLimits _ = read(StoreRoute.LIMITS, out -> {}, HttpStore::readLimits);
         }
         return send(operation, body, result);
     }
@@ -121,7 +121,7 @@ final class HttpStore implements KvStore {
     @Override
     public void writeBlobs(Map<BlobId, byte[]> blobs) {
         limits.check(blobs);
-        boolean unused = write(StoreRoute.WRITE, out -> StoreFrames.write(out, blobs), in -> true);
+        boolean _ = write(StoreRoute.WRITE, out -> StoreFrames.write(out, blobs), in -> true);
     }
 
     @Override
@@ -131,7 +131,7 @@ final class HttpStore implements KvStore {
 
     @Override
     public void deleteBlobs(Collection<BlobId> ids, StoreMoment before) {
-        boolean unused = write(
+        boolean _ = write(
                 StoreRoute.DELETE,
                 out -> {
                     out.writeLong(before.value());

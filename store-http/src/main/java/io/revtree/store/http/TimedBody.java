@@ -135,6 +135,6 @@ final class TimedBody extends InputStream implements BodySubscriber<InputStream>
             }
             onError(new IOException("the response is closed"));
         }
-        CompletableFuture<Void> unused = subscription.thenAccept(Flow.Subscription::cancel);
+        CompletableFuture<Void> _ = subscription.thenAccept(Flow.Subscription::cancel);
     }
 }

@@ -96,7 +96,7 @@ final class PostgresStore implements KvStore {
 
     @Override
     public void writeBlobs(Map<BlobId, byte[]> blobs) {
-        boolean unused = writeIf(ALWAYS, blobs);
+        boolean _ = writeIf(ALWAYS, blobs);
     }
 
     @Override

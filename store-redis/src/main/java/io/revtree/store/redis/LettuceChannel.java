@@ -64,7 +64,7 @@ final class LettuceChannel implements CommandChannel {
     /** Closes the connection, without waiting. */
     void disconnect() {
         if (isOpen()) {
-            CompletableFuture<Void> unused = connection.closeAsync();
+            CompletableFuture<Void> _ = connection.closeAsync();
         }
     }
 

@@ -95,7 +95,7 @@ final class LettuceServerClient implements NodeClient {
             @Override
             public void onRedisDisconnected(RedisChannelHandler<?, ?> broken) {
                 if (!broken.isClosed()) {
-                    CompletableFuture<Void> unused = broken.closeAsync();
+                    CompletableFuture<Void> _ = broken.closeAsync();
                 }
             }
         });
@@ -162,7 +162,7 @@ final class LettuceServerClient implements NodeClient {
             }
             LettuceDriver.await(confirmation, settings.requestTimeout());
         } catch (ExecutionException | TimeoutException | CancellationException | RedisException e) {
-            CompletableFuture<Void> unused = subscribed.closeAsync();
+            CompletableFuture<Void> _ = subscribed.closeAsync();
             throw e.getCause() instanceof RedisCommandExecutionException refusal
                     ? RequestFailedException.refused(server, ErrorReply.of(String.valueOf(refusal.getMessage())))
                     : RequestFailedException.lostAnswer(server, e);
@@ -176,7 +176,7 @@ final class LettuceServerClient implements NodeClient {
             @Override
             public void close() {
                 if (subscribed.isOpen()) {
-                    CompletableFuture<Void> unused = subscribed.closeAsync();
+                    CompletableFuture<Void> _ = subscribed.closeAsync();
                 }
             }
         };

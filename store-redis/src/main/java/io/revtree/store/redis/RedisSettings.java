@@ -76,7 +76,7 @@ record RedisSettings(
                 url.duration("requestTimeout", REQUEST_TIMEOUT, Duration.ofMillis(10), Duration.ofMinutes(10));
         int database = database(url, mode);
         Supplier<RedisLogin> login = () -> new RedisLogin(emptyAsNull(url.user()), url.password(), database);
-        RedisLogin unused = login.get(); // refuses a reference to a missing secret at once
+        RedisLogin _ = login.get(); // refuses a reference to a missing secret at once
         return new RedisSettings(
                 mode,
                 hosts,

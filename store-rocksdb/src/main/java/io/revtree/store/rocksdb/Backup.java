@@ -89,7 +89,7 @@ final class Backup {
                     .forEach(tagger -> tagger.tagUnconfirmed(written));
             for (String prefix : LEFT_OUT) {
                 written.listRefs(prefix).forEach((ref, value) -> {
-                    boolean unused = written.compareAndSetRef(ref, value, null);
+                    boolean _ = written.compareAndSetRef(ref, value, null);
                 });
             }
         }

@@ -89,7 +89,7 @@ final class CallerOptions {
                 groups.add(group.name());
             } else if (part instanceof Who.Claims given) {
                 given.claims()
-                        .forEach((claim, value) -> values.computeIfAbsent(claim, unused -> new ArrayList<>())
+                        .forEach((claim, value) -> values.computeIfAbsent(claim, _ -> new ArrayList<>())
                                 .add(value));
             }
         }

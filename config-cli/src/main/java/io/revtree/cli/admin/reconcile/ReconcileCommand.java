@@ -247,7 +247,7 @@ public final class ReconcileCommand extends ServiceCommand {
                     observer -> calls.driftCheck(new UserProgram(List.of(observer), environment, options.timeout())));
             waves.applyTo(builder, environment);
             try (Reconciler reconciler = builder.start(calls.driver(program, options));
-                    Registration unused = monitoring == null ? null : monitoring.watch(root, reconciler)) {
+                    Registration _ = monitoring == null ? null : monitoring.watch(root, reconciler)) {
                 log("started for " + targets + " on the branch " + root.name() + " of " + StoreUrl.parse(store.url())
                         + " at " + CommitLines.shortId(root.head().commit())
                         + (monitoring == null ? "" : ", with metrics and health at port " + monitoring.port()));

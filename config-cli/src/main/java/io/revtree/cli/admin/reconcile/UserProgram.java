@@ -157,13 +157,13 @@ public final class UserProgram {
         Process process = builder.start();
         OutputTail stdout = new OutputTail(process.getInputStream(), new NoteLines(notes)::add);
         // The program gets its input only once it is watched.
-        try (Watchdog unused = new Watchdog(launcher, process, timeout, environment)) {
+        try (Watchdog _ = new Watchdog(launcher, process, timeout, environment)) {
             feed(process, input);
             return await(process, stdout, limitNanos);
         } catch (Throwable e) {
             ProcessFamily.kill(process.toHandle());
             try {
-                boolean unused = stdout.read();
+                boolean _ = stdout.read();
             } catch (IOException unread) {
                 notes.accept(null); // an earlier note must not pass for the last
             }

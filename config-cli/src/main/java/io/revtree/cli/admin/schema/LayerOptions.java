@@ -37,7 +37,7 @@ final class LayerOptions {
 
     /** Refuses options that contradict each other or have the wrong form. */
     void check() {
-        Map<String, String> unused = layersByType();
+        Map<String, String> _ = layersByType();
         if (!Collections.disjoint(deep, notDeep)) {
             throw new UsageFault("--inherit-deep and --no-inherit-deep name the same type; give one of them");
         }

@@ -34,7 +34,7 @@ final class MergeOptions {
         if (on && off) {
             throw new UsageFault("--deep-merge and --no-deep-merge contradict each other; give one of them");
         }
-        Map<String, String> unused = keysByList();
+        Map<String, String> _ = keysByList();
     }
 
     /** Declares what the options say. */

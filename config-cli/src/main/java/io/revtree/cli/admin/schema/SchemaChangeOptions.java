@@ -132,7 +132,7 @@ final class SchemaChangeOptions {
         if (proposes && overrides) {
             throw new UsageFault("--override skips the review that --propose asks for; give one of them");
         }
-        List<ChildDeclaration> unused = ChildDeclaration.parse(children);
+        List<ChildDeclaration> _ = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
         layers.check();

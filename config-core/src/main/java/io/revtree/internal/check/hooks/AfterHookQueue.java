@@ -138,7 +138,7 @@ final class AfterHookQueue {
                 }
                 long left = first.deadline() - SystemCalls.nanoTime();
                 if (left > 0) {
-                    long unused = moved.awaitNanos(left);
+                    long _ = moved.awaitNanos(left);
                     continue;
                 }
                 late = first;
@@ -150,7 +150,7 @@ final class AfterHookQueue {
             } finally {
                 lock.unlock();
             }
-            long unused = late.reportIfOverdue();
+            long _ = late.reportIfOverdue();
         }
     }
 
@@ -165,7 +165,7 @@ final class AfterHookQueue {
             if (queue.peek() == done) {
                 endTurn();
             } else {
-                boolean unused = queue.remove(done); // a commit that reaches no hooks leaves before its turn
+                boolean _ = queue.remove(done); // a commit that reaches no hooks leaves before its turn
             }
         } finally {
             lock.unlock();

@@ -96,7 +96,7 @@ public final class TreeRules {
      * @throws io.revtree.SchemaMismatchException if the program lacks the module for rules
      */
     public void checkEnforceable() {
-        Compiled unused = compiled();
+        Compiled _ = compiled();
     }
 
     private Compiled compiled() {

@@ -73,7 +73,7 @@ public final class ConvertedSecrets {
         if (typed == null || old.isEmpty()) {
             return;
         }
-        byte[] unused = new SecretScan(
+        byte[] _ = new SecretScan(
                         secrets, typed, secrets.replaced(place, own, marked -> ByteString.EMPTY), value -> {
                             SecretValue origin = old.get(keyOf(value));
                             if (origin != null && value.state(null) == SecretValue.State.MOVED) {

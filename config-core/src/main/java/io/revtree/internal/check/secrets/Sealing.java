@@ -134,7 +134,7 @@ public final class Sealing {
         if (replaced == null
                 || replaced.state(secrets.keyId()) != SecretValue.State.VALID
                 || !plain.bytes().equals(reveal(replaced))) {
-            ByteString unused = encrypted(secrets, detached(plain));
+            ByteString _ = encrypted(secrets, detached(plain));
         }
     }
 
@@ -142,7 +142,7 @@ public final class Sealing {
     void prepareAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
         ByteString plain = revealFor(secrets, old);
         if (plain != null) {
-            ByteString unused = encrypted(secrets, place.holding(plain));
+            ByteString _ = encrypted(secrets, place.holding(plain));
         }
     }
 

@@ -84,7 +84,7 @@ final class SecretScan {
     List<SecretValue> unquoted() {
         List<SecretValue> found = new ArrayList<>(0);
         unquoted = found;
-        byte[] unused = result();
+        byte[] _ = result();
         return found;
     }
 
@@ -287,7 +287,7 @@ final class SecretScan {
         try {
             return cursor.next();
         } catch (CorruptObjectException e) {
-            byte[] unused = isSecret ? secret(Kind.UNREADABLE, at, to, path) : null;
+            byte[] _ = isSecret ? secret(Kind.UNREADABLE, at, to, path) : null;
             return false;
         }
     }

@@ -168,7 +168,7 @@ public final class TreeSecrets {
     /** Returns the secrets in encoded own fields. */
     public List<SecretValue> in(LazyPath place, byte[] own) {
         List<SecretValue> values = new ArrayList<>(1);
-        byte[] unused = replaced(place, own, value -> {
+        byte[] _ = replaced(place, own, value -> {
             values.add(value);
             return value.bytes();
         });

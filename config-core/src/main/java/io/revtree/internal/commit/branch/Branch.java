@@ -413,7 +413,7 @@ public final class Branch {
 
     private void ahead(Function<BranchHead, @Nullable Object> work) {
         try {
-            Object unused = work.apply(head());
+            Object _ = work.apply(head());
         } catch (ConfigException | StoreUnavailableException e) {
             // the commit tries again: it may have a newer head, and the store may answer
         }

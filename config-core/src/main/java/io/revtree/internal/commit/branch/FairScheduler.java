@@ -216,7 +216,7 @@ final class FairScheduler {
             WriterQueueRef queue = WriterQueueRef.parse(store.readRef(WriterQueueRef.name(branch)));
             if (queue != null && !queue.writers().isEmpty()) {
                 synchronized (this) {
-                    boolean unused = membership == null && join();
+                    boolean _ = membership == null && join();
                 }
             }
         } catch (RuntimeException e) {

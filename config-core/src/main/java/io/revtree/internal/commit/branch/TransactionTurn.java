@@ -50,7 +50,7 @@ public final class TransactionTurn implements AutoCloseable {
             if (place.interrupted) {
                 Thread.currentThread().interrupt();
             }
-            Draft unused = place.outcome(); // throws the withdrawal
+            Draft _ = place.outcome(); // throws the withdrawal
         }
     }
 

@@ -110,7 +110,7 @@ final class TurnReadAhead {
             Function<BlobId, @Nullable CommitObject> commit = id -> announced.contains(id) ? commits.find(id) : null;
             CommitObject last = commit.apply(written.get(0));
             if (last != null) {
-                Set<BlobId> unused = reachable(last.root(), announced, this::readAhead, KEPT_BYTES_MAX);
+                Set<BlobId> _ = reachable(last.root(), announced, this::readAhead, KEPT_BYTES_MAX);
                 List<BlobId> unusedToo = skipChain(last, commit);
             }
         }
@@ -119,7 +119,7 @@ final class TurnReadAhead {
     /** Begins a turn: reads what the turn before it announced. */
     void beginTurn(List<BlobId> written) {
         if (!written.isEmpty()) {
-            Map<BlobId, byte[]> unused = readAhead(written);
+            Map<BlobId, byte[]> _ = readAhead(written);
         }
     }
 

@@ -66,14 +66,14 @@ public final class CollectionEpochs {
     public void raise(long epoch) {
         for (Map.Entry<String, byte[]> head : store.listRefs(HeadRef.PREFIX).entrySet()) {
             String ref = head.getKey();
-            byte[] unused = replace(ref, current -> {
+            byte[] _ = replace(ref, current -> {
                 HeadRef now = current == null ? null : HeadRef.parse(ref, current);
                 // Nothing can be published on a pending branch, and nobody has seen the value that it will get.
                 boolean done = now == null || now.isPending() || now.epoch() >= epoch;
                 return done || now == null ? current : now.inEpoch(epoch).value();
             });
         }
-        byte[] unused = replace(
+        byte[] _ = replace(
                 HistoryCutsRef.REF,
                 current -> HistoryCutsRef.epoch(current) >= epoch ? current : HistoryCutsRef.inEpoch(current, epoch));
     }

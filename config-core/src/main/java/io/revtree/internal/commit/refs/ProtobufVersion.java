@@ -22,7 +22,7 @@ public final class ProtobufVersion {
      */
     public static void check() {
         try {
-            Message unused = RefProtos.Meta.getDefaultInstance();
+            Message _ = RefProtos.Meta.getDefaultInstance();
         } catch (LinkageError e) {
             CodeSource library = Message.class.getProtectionDomain().getCodeSource();
             throw new IllegalStateException(

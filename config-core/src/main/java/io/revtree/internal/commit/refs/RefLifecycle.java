@@ -156,7 +156,7 @@ public final class RefLifecycle {
      * @param grace how long the previous commit is kept
      */
     public void tag(String name, CommitObject commit, Duration grace) {
-        boolean unused = tag(name, commit, grace, null);
+        boolean _ = tag(name, commit, grace, null);
     }
 
     /**
@@ -196,7 +196,7 @@ public final class RefLifecycle {
 
     /** Sets a side tag. It is set again if a collection rolls its pending value back. */
     public void hold(String name, CommitObject commit) {
-        boolean unused = tag(name, commit, Duration.ZERO, named -> true);
+        boolean _ = tag(name, commit, Duration.ZERO, named -> true);
     }
 
     /**
@@ -210,7 +210,7 @@ public final class RefLifecycle {
         String ref = TagRef.PREFIX + name + SideRefs.SINCE;
         byte[] held = store.readRef(ref);
         // The tag is only deleted meanwhile if the commit cannot land any more.
-        boolean unused = held != null
+        boolean _ = held != null
                 && writer.move(ref, held, TagRef.pending(head.id(), next, 0).value());
     }
 
@@ -370,7 +370,7 @@ public final class RefLifecycle {
     /** Deletes an expiring ref. */
     public void release(String ref) {
         marker.disturb();
-        boolean unused = writer.delete(ref);
+        boolean _ = writer.delete(ref);
     }
 
     /** Deletes the expiring ref of a commit if the commit is kept without it. */

@@ -50,7 +50,7 @@ public final class RevisionParser {
         }
         CommitObject from = named(revision.substring(0, tilde));
         long back = steps(revision, revision.substring(tilde + 1));
-        HistoryCuts unused = commits.reloadCuts(); // another process may have pruned
+        HistoryCuts _ = commits.reloadCuts(); // another process may have pruned
         if (back > from.sequence()) {
             throw new RevisionNotFoundException("'" + revision + "' is before the tree was created, " + from.sequence()
                     + " commits before '" + revision.substring(0, tilde) + "'");

@@ -72,7 +72,7 @@ public final class SideHeadRef {
         try {
             Map<BlobId, byte[]> rest = ObjectBatch.writeAhead(store, store.limits(), objects.blobs());
             if (store.publish(rest, ref, held, pending) && epochs.last() == epoch) {
-                boolean unused = writer.move(ref, pending, valid.value());
+                boolean _ = writer.move(ref, pending, valid.value());
             }
         } catch (UnknownOutcomeException e) {
             tries.unconfirmed(e); // if the pending value lands, the next try replaces it
@@ -87,7 +87,7 @@ public final class SideHeadRef {
 
     /** Deletes a side tag without a grace, also if it is damaged. */
     public static void deleteTag(KvStore store, String tag) {
-        boolean unused = new RefWriter(store).delete(tag, new ListingMarker(store)::disturb);
+        boolean _ = new RefWriter(store).delete(tag, new ListingMarker(store)::disturb);
     }
 
     /**

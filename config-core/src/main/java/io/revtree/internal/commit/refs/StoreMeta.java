@@ -165,7 +165,7 @@ public record StoreMeta(
 
     /** Returns all fields of a sound value, also those that this program does not know. */
     private static RefProtos.Meta.Builder fields(byte[] value) {
-        var unused = parse(value);
+        var _ = parse(value);
         try {
             return RefProtos.Meta.parseFrom(value).toBuilder();
         } catch (InvalidProtocolBufferException e) {

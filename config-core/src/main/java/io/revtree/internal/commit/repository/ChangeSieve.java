@@ -61,7 +61,7 @@ public final class ChangeSieve implements Iterator<CommitObject> {
 
     @Override
     public CommitObject next() {
-        boolean unused = hasNext();
+        boolean _ = hasNext();
         return passed.remove();
     }
 

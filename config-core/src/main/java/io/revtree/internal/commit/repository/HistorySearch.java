@@ -100,7 +100,7 @@ public final class HistorySearch {
     }
 
     private Commits keptCommits() {
-        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        HistoryCuts _ = repository.commits().reloadCuts(); // another process may have pruned
         return repository.commits();
     }
 }

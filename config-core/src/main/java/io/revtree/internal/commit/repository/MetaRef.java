@@ -47,7 +47,7 @@ public final class MetaRef {
      * @throws NoTreeException if the store holds no tree
      */
     public void compress(boolean compress) {
-        boolean unused = change(value -> StoreMeta.withCompression(value, compress));
+        boolean _ = change(value -> StoreMeta.withCompression(value, compress));
     }
 
     /**

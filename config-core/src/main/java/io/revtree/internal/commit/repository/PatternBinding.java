@@ -82,7 +82,7 @@ public final class PatternBinding {
     /** Returns whether a pattern can match a node, or a container without keys, below a root. */
     public static boolean fits(PathPattern pattern, NodeType root) {
         try {
-            var unused = Tree.types(root, pattern);
+            var _ = Tree.types(root, pattern);
             return true;
         } catch (NodeNotFoundException | InvalidPathException e) {
             return false;

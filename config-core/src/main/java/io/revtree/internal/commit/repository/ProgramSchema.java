@@ -83,7 +83,7 @@ public final class ProgramSchema {
      * @throws SchemaMismatchException if the program's schema contradicts that one
      */
     public void checkReadable(BlobId schema) {
-        BlobId unused = readable(schema);
+        BlobId _ = readable(schema);
     }
 
     /**

@@ -53,7 +53,7 @@ final class RevertedMoves {
         Map<ConfigPath, List<NodeChange>> siblings = new HashMap<>();
         TreeDiff.between(before, after, (NodeChange change) -> {
             if (change.kind() == ChangeKind.ADD || change.kind() == ChangeKind.REMOVE) {
-                siblings.computeIfAbsent(change.path().above(), unused -> new ArrayList<>())
+                siblings.computeIfAbsent(change.path().above(), _ -> new ArrayList<>())
                         .add(change);
             }
         });

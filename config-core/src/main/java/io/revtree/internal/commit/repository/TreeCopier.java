@@ -233,7 +233,7 @@ public final class TreeCopier {
         to.listRefs("").forEach((ref, value) -> {
             if (SideRefs.isSide(ref)) {
                 checkNoTree();
-                boolean unused = names.move(ref, value, null);
+                boolean _ = names.move(ref, value, null);
             }
         });
     }

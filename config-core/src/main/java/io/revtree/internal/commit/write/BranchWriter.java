@@ -48,7 +48,7 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
             CommitInfo info = infos.apply(message.get());
             CommitAttempt attempt = editing(info, edit);
             branch.sealAhead(info, attempt);
-            Draft unused = HookedAttempt.commit(branch, info, attempt, null);
+            Draft _ = HookedAttempt.commit(branch, info, attempt, null);
         } else {
             joined.editByHook(edit);
         }
@@ -62,7 +62,7 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
      */
     public Message compute(String message, ConfigPath path, UnaryOperator<Message> function, boolean strict) {
         AtomicReference<Message> written = new AtomicReference<>();
-        Draft unused = branch.hooks()
+        Draft _ = branch.hooks()
                 .callingFunctions(() -> change(message, tree -> {
                     Message own = tree.read(path, 0);
                     Message changed = branch.hooks().call(path.toString(), () -> function.apply(own));

@@ -145,7 +145,7 @@ public final class MigrationCommit implements PreparedCommit {
     public CommitOutcome submit() {
         BranchHead newest = newestHead();
         Conversion ahead = converted(newest);
-        BranchUpdate unused = ahead.update(newest); // refuses while nobody waits
+        BranchUpdate _ = ahead.update(newest); // refuses while nobody waits
         CommitOutcome outcome = ahead.writer()
                 .commit(ahead.message(), head -> converted(head).update(head))
                 .outcome();

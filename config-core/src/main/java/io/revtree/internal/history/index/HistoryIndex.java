@@ -57,7 +57,7 @@ public final class HistoryIndex implements CommitFollower {
         this.branch = SideBranch.ofTree(repository, SideRefs.HISTORY, IndexProtos.Index.getDefaultInstance());
         this.sizes = sizes;
         this.recent = new RecentChanges(repository.context().reader());
-        var unused = repository.onClose(this::awaitBackground);
+        var _ = repository.onClose(this::awaitBackground);
     }
 
     /** Returns a reader for one question, which asks the store for the index when it first needs it. */

@@ -164,7 +164,7 @@ final class IndexUpdate {
             // The span before names nearly all ancestors that this one names, which saves the search for them.
             Span before = bottom == 0 ? null : find(new SpanName(name.size(), bottom, below));
             if (before != null) {
-                var unused = earlier(bottom, before);
+                var _ = earlier(bottom, before);
             }
         }
         return Span.of(
@@ -180,7 +180,7 @@ final class IndexUpdate {
         if (smallest == null) {
             return null;
         }
-        var unused = earlier(name.sequence(), smallest);
+        var _ = earlier(name.sequence(), smallest);
         long size = sizes.partOf(name.size());
         List<Long> sequences = new ArrayList<>();
         for (int part = 0; part <= sizes.parts(); part++) {

@@ -97,7 +97,7 @@ final class BranchPoller implements BranchListener {
 
     @Override
     public void landed(BranchHead head) {
-        boolean unused = ownHeads.offer(head);
+        boolean _ = ownHeads.offer(head);
     }
 
     @Override
@@ -131,7 +131,7 @@ final class BranchPoller implements BranchListener {
         Registration moves = branch.onMoved(this);
         try {
             while (!stopping) {
-                boolean unused = Thread.interrupted(); // left by a listener that ran in this thread, if any did
+                boolean _ = Thread.interrupted(); // left by a listener that ran in this thread, if any did
                 signalled = false;
                 poll();
                 sleep();

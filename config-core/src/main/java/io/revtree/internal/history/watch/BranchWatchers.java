@@ -179,7 +179,7 @@ public final class BranchWatchers {
             last = branches.remove(feed.branch());
         }
         if (last != null) {
-            List<ListenerRegistration> unused = last.feed.stop();
+            List<ListenerRegistration> _ = last.feed.stop();
         }
     }
 

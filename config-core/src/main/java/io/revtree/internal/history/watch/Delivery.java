@@ -168,7 +168,7 @@ final class Delivery implements Runnable {
         CommitObject commit = commits.find(position.id());
         if (commit == null) {
             // This throws if the commit was pruned. Otherwise the commit should be in the store.
-            CommitObject unused = commits.ancestor(positions.newest().commit(), position.sequence());
+            CommitObject _ = commits.ancestor(positions.newest().commit(), position.sequence());
             throw new CorruptObjectException("commit " + position.id() + " is missing from the store");
         }
         return commit;

@@ -402,7 +402,7 @@ final class ListenerPositions {
                         reports.stillRunning(registration.pattern());
                         break;
                     }
-                    long unused = ended.awaitNanos(left);
+                    long _ = ended.awaitNanos(left);
                 }
             }
         } catch (InterruptedException e) {

@@ -159,7 +159,7 @@ final class JsonText implements JsonSource {
             case BEGIN_ARRAY -> reader.beginArray();
             case END_ARRAY -> reader.endArray();
             case NAME -> {
-                String unused = reader.nextName();
+                String _ = reader.nextName();
             }
             default -> reader.skipValue();
         }

@@ -78,7 +78,7 @@ final class LazyMessage extends AbstractMessage {
                 }
                 in.popLimit(outer);
             } else if (field.needsUtf8Check()) {
-                String unused = in.readStringRequireUtf8();
+                String _ = in.readStringRequireUtf8();
             } else {
                 in.skipField(tag);
             }

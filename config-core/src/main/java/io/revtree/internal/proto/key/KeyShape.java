@@ -315,7 +315,7 @@ public final class KeyShape {
         for (int i = at.from(); i < at.end(); i++) {
             if (own[i] < 0) {
                 try {
-                    var unused = StandardCharsets.UTF_8
+                    var _ = StandardCharsets.UTF_8
                             .newDecoder()
                             .decode(ByteBuffer.wrap(own, at.from(), at.end() - at.from()));
                     return;

@@ -295,7 +295,7 @@ public final class OwnerOptions {
     /** Returns the set options that have no place in another version of their types, or do not fit it. */
     public Set<Slot> slotsLostIn(SchemaTypes from, SchemaTypes to) {
         Set<Slot> lost = new LinkedHashSet<>();
-        OwnerOptions unused = carried(from, to, lost::add);
+        OwnerOptions _ = carried(from, to, lost::add);
         return lost;
     }
 

@@ -71,7 +71,7 @@ public final class RemovedValues {
     /** Returns a new list of such values in a message. */
     public List<Value> in(Descriptor type, byte[] message) {
         List<Value> found = new ArrayList<>(0);
-        byte[] unused = without(type, message, found);
+        byte[] _ = without(type, message, found);
         return found;
     }
 

@@ -164,7 +164,7 @@ public final class DeepContent {
     /** Returns the leaves of an element; none if it merges only as a whole. */
     Leaves leaves(MessageShape shape, Slice element, int depth) {
         Leaves leaves = new Leaves();
-        boolean unused = addParts(shape, element, new LeafPosition(0, 1, depth), leaves);
+        boolean _ = addParts(shape, element, new LeafPosition(0, 1, depth), leaves);
         return leaves;
     }
 

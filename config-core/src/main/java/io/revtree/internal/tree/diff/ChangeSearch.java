@@ -57,7 +57,7 @@ public final class ChangeSearch {
     /** Passes on every place that such a search can find in a set. */
     public static void forEach(
             Tree from, Tree to, NodeSet in, Predicate<ConfigPath> skipped, Consumer<ConfigPath> action) {
-        ConfigPath unused = first(from, to, in, NodeSet.NONE, skipped.or(path -> {
+        ConfigPath _ = first(from, to, in, NodeSet.NONE, skipped.or(path -> {
             action.accept(path);
             return true;
         }));

@@ -55,7 +55,7 @@ public final class NodeSet {
         if (this == ALL || this == NONE) { // a constant must not keep the schemas of all trees in memory
             return new NodeSet(start).state(type, null, start);
         }
-        return roots.computeIfAbsent(type, unused -> state(type, null, start));
+        return roots.computeIfAbsent(type, _ -> state(type, null, start));
     }
 
     /** Returns the one state for the states of the tries at a node of a type, or at a container. */

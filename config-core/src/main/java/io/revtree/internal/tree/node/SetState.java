@@ -240,7 +240,7 @@ public final class SetState {
         Map<Key, Set<PatternState<?>>> byKey = new TreeMap<>();
         for (PatternState<?> each : patterns) {
             for (Key key : each.namedKeys(field)) {
-                Set<PatternState<?>> next = byKey.computeIfAbsent(key, unused -> new HashSet<>(others));
+                Set<PatternState<?>> next = byKey.computeIfAbsent(key, _ -> new HashSet<>(others));
                 next.remove(each.belowOthers()); // the state of the key includes it
                 next.add(each.below(field, key));
             }

@@ -61,7 +61,7 @@ public final class StoredNode {
             // Canonical fields can always be parsed, except for strings that are not UTF-8. Parsing them would take
             // most of the time.
             if (!canonical || !Texts.areUtf8(node.type().shape(), own)) {
-                var unused = node.type().parse(own);
+                var _ = node.type().parse(own);
             }
         } catch (ConfigException e) {
             faults.accept("the own fields cannot be read: " + e.getMessage());

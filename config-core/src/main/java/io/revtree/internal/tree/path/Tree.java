@@ -114,7 +114,7 @@ public final class Tree {
 
     /** Makes later merges with this tree respect its schema. */
     public void keepSchema() {
-        var unused = keepingSchema();
+        var _ = keepingSchema();
     }
 
     /**
@@ -513,7 +513,7 @@ public final class Tree {
      * @throws NodeNotFoundException if it cannot; the message says what is near
      */
     public void check(PathPattern pattern) {
-        var unused = types(pattern);
+        var _ = types(pattern);
     }
 
     /** Returns the types of the nodes that a pattern can match; throws as {@link #check(PathPattern)} does. */

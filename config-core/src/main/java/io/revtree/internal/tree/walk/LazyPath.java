@@ -44,7 +44,7 @@ public final class LazyPath implements Comparable<LazyPath> {
 
     /** Returns the place of a node; throws as a read does if the schema has no node at that path. */
     public static LazyPath of(Tree tree, ConfigPath path) {
-        Node unused = tree.findOrDefault(path);
+        Node _ = tree.findOrDefault(path);
         return of(tree.context().rootType(), path);
     }
 

@@ -35,7 +35,7 @@ final class DerivedBranches {
         for (String ref : SideRefs.DERIVED) {
             byte[] value = store.readRef(ref);
             try {
-                var unused = value == null ? null : HeadRef.parse(ref, value);
+                var _ = value == null ? null : HeadRef.parse(ref, value);
             } catch (CorruptObjectException e) {
                 delete(ref);
             }
@@ -85,7 +85,7 @@ final class DerivedBranches {
 
     private void delete(String ref) {
         if (!dryRun) {
-            boolean unused = new SideHeadRef(store, ref).delete();
+            boolean _ = new SideHeadRef(store, ref).delete();
         }
     }
 }

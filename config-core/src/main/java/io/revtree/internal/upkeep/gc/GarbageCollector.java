@@ -83,7 +83,7 @@ final class GarbageCollector {
             CollectionEpochs epochs = new CollectionEpochs(store);
             StoreMoment moment = store.moment();
             long epoch = epochs.next();
-            int unused = repository.expire();
+            int _ = repository.expire();
             epochs.raise(epoch);
             MarkSet marks;
             try {

@@ -77,7 +77,7 @@ final class Marker {
         for (BlobId root : roots) {
             if (!marks.contains(root)) {
                 try {
-                    MarkSet unused = commits(history, List.of(root));
+                    MarkSet _ = commits(history, List.of(root));
                 } catch (CorruptObjectException e) {
                     markLinked();
                 }

@@ -94,7 +94,7 @@ final class Pruner {
             }
             long until = until();
             if (walk.cuts().equals(shallow.of(announced))) {
-                boolean unused = shallow.interrupt(announced);
+                boolean _ = shallow.interrupt(announced);
                 return report(walk, until);
             }
             List<String> expiring = retention.grace().isZero() ? List.of() : expire(walk.droppedParents(), until);

@@ -71,7 +71,7 @@ final class CheckingReader {
         try {
             for (BlobId part : stored == null ? List.<BlobId>of() : ObjectReader.parts(id, stored)) {
                 try {
-                    var unused = reader.read(part, ObjectKind.PART);
+                    var _ = reader.read(part, ObjectKind.PART);
                 } catch (CorruptObjectException e) {
                     bad.put(part, String.valueOf(e.getMessage()));
                 }

@@ -107,13 +107,13 @@ final class CommitWalk {
     void addFirst(BlobId id, boolean isOnly) {
         CommitObject first = add(id, "it is the commit that created the tree");
         if (first != null && !first.parents().isEmpty()) {
-            var unused = faults.add(
+            var _ = faults.add(
                     null,
                     id,
                     "the ref meta names commit " + id + " as the one that created the tree, but it has parents");
         }
         if (isOnly) {
-            var unused = faults.add(null, null, "there is no branch; opening the tree creates its first branch again");
+            var _ = faults.add(null, null, "there is no branch; opening the tree creates its first branch again");
         }
     }
 
@@ -152,7 +152,7 @@ final class CommitWalk {
      */
     CommitObject checkState(BlobId id) {
         CommitObject commit = read(id);
-        int[] unused = trees.check(List.of(schemas.root(commit)));
+        int[] _ = trees.check(List.of(schemas.root(commit)));
         return commit;
     }
 

@@ -46,7 +46,7 @@ final class DerivedCheck {
             if (fault != null) {
                 String problem = "the index " + ref + " is damaged: " + fault.problem();
                 harmless.add(new VerifyFault(null, fault.object(), problem, 0, null, null, List.of()));
-                boolean unused = deletes && side.delete();
+                boolean _ = deletes && side.delete();
             }
         }
         VerifyProgress total = rest.whole();
@@ -82,7 +82,7 @@ final class DerivedCheck {
                 commits.run();
             }
         } catch (CorruptObjectException e) {
-            var unused = faults.add(null, null, String.valueOf(e.getMessage()));
+            var _ = faults.add(null, null, String.valueOf(e.getMessage()));
         }
         return faults.result(0, List.of());
     }

@@ -76,7 +76,7 @@ final class RecordRepair {
 
     private void repairTag(String ref, byte[] value) {
         try {
-            TagRef unused = TagRef.parse(ref, value);
+            TagRef _ = TagRef.parse(ref, value);
         } catch (CorruptObjectException e) {
             if (writes) {
                 SideHeadRef.deleteTag(store, ref);
@@ -141,7 +141,7 @@ final class RecordRepair {
                 .toList();
         store.readBlobs(ids).forEach((id, stored) -> {
             try {
-                var unused = ObjectReader.pointsAt(id, stored);
+                var _ = ObjectReader.pointsAt(id, stored);
             } catch (CorruptObjectException e) {
                 store.deleteBlobs(List.of(id), moment);
             }

@@ -105,7 +105,7 @@ final class Repairer {
             return null;
         }
         try {
-            var unused = ObjectReader.pointsAt(id, stored);
+            var _ = ObjectReader.pointsAt(id, stored);
             return stored;
         } catch (CorruptObjectException e) {
             return null;

@@ -222,7 +222,7 @@ public final class Verifier {
             if (repaired != null) {
                 return StoreMeta.parse(repaired);
             }
-            var unused = faults.add(
+            var _ = faults.add(
                     null,
                     null,
                     e.getMessage()
@@ -236,7 +236,7 @@ public final class Verifier {
         try {
             check.accept(new MetaRef(store));
         } catch (UnreadableTreeException e) {
-            var unused = faults.add(null, null, String.valueOf(e.getMessage()));
+            var _ = faults.add(null, null, String.valueOf(e.getMessage()));
         }
     }
 
@@ -264,7 +264,7 @@ public final class Verifier {
             if (repaired != null) {
                 return cuts(repaired);
             }
-            var unused =
+            var _ =
                     faults.add(null, null, e.getMessage() + "; so pruned commits cannot be told from missing ones");
             return HistoryCuts.NONE;
         }
@@ -301,7 +301,7 @@ public final class Verifier {
                 expiring.commits().forEach(id -> commits.add(name, id, -1));
             }
         } else if (!OTHER_REFS.contains(name) && !name.startsWith(SideRefs.LEASES)) {
-            var unused = faults.add(null, null, "the ref " + name + " is of an unknown kind");
+            var _ = faults.add(null, null, "the ref " + name + " is of an unknown kind");
         }
     }
 
@@ -330,13 +330,13 @@ public final class Verifier {
         if (problem != null && repairer != null) {
             repairer.setRef(CollectionEpochs.REF, CollectionEpochs.value(epochMax));
         } else if (problem != null) {
-            var unused = faults.add(null, null, problem);
+            var _ = faults.add(null, null, problem);
         }
     }
 
     private void checkName(String ref, String prefix) {
         if (!SideRefs.isSide(ref) && !RefName.allowed(ref.substring(prefix.length()))) {
-            var unused =
+            var _ =
                     faults.add(null, null, "the ref " + ref + " has a name that is not allowed for branches and tags");
         }
     }
@@ -357,7 +357,7 @@ public final class Verifier {
             if (repaired != null) {
                 return parsed(ref, repaired, parser);
             }
-            var unused = faults.add(null, null, String.valueOf(e.getMessage()));
+            var _ = faults.add(null, null, String.valueOf(e.getMessage()));
             return null;
         }
     }

@@ -45,7 +45,7 @@ public abstract class WorkMemory {
 
     /** Runs work as {@link #call} does. */
     public static void run(@Nullable WorkMemory memory, Runnable work) {
-        boolean unused = call(memory, () -> {
+        boolean _ = call(memory, () -> {
             work.run();
             return true;
         });

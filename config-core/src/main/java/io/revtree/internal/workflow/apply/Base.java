@@ -63,7 +63,7 @@ final class Base {
                 .filter(Receipt::getHasDeadline)
                 .toList();
         List<FolderRollback> found = new ArrayList<>();
-        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        HistoryCuts _ = repository.commits().reloadCuts(); // another process may have pruned
         Iterator<CommitObject> commits = repository.commits().firstParents(head, anchor.sequence(), 1);
         while (!waiting.isEmpty() && commits.hasNext()) {
             CommitObject commit = commits.next();
@@ -178,7 +178,7 @@ final class Base {
     /** Returns false for a commit of a deleted branch with the same name, as long as that can be told. */
     private boolean isInHistory(BlobId id) {
         Commits commits = repository.commits();
-        HistoryCuts unused = commits.reloadCuts(); // another process may have pruned
+        HistoryCuts _ = commits.reloadCuts(); // another process may have pruned
         CommitObject commit = commits.find(id);
         return commit == null
                 || commits.descendsFrom(head, commit)

@@ -186,7 +186,7 @@ public final class Coverage {
 
     private Route route(String text) {
         PathPattern pattern = PathPattern.parse(text);
-        var unused = Tree.types(root, pattern); // explains a pattern that matches nothing
+        var _ = Tree.types(root, pattern); // explains a pattern that matches nothing
         List<String> segments = pattern.segments();
         List<Step> steps = new ArrayList<>();
         NodeType type = root;

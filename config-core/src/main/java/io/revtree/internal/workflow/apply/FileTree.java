@@ -67,7 +67,7 @@ record FileTree(Tree tree, Coverage coverage, Set<String> usedPatterns) {
                     "has a file, but matches no pattern of the folder (" + String.join(", ", coverage.patterns())
                             + "); add a pattern, or remove the file");
         }
-        var unused = coverage.content(path, message, misplaced -> {
+        var _ = coverage.content(path, message, misplaced -> {
             throw unfit(
                     misplaced, "is inside the file of " + path + ", but matches a pattern; give it a file of its own");
         });

@@ -217,7 +217,7 @@ public final class FolderCommit implements PreparedApply {
                 CommitObject head = start.commit();
                 return new CommitOutcome(CommitOutcome.Kind.UNCHANGED, head.commit(), new CommitId(head.id()));
             }
-            FileTree unused = filesFor(start); // other commits of this process do not wait for that
+            FileTree _ = filesFor(start); // other commits of this process do not wait for that
             try {
                 Draft draft = writer.branch()
                         .hooks()

@@ -189,7 +189,7 @@ final class FolderRecords {
 
     /** Notes that a commit of the folder was rolled back. */
     void markRolledBack(BlobId commit) {
-        Records unused = side.commitIfExists(
+        Records _ = side.commitIfExists(
                 records -> marked(records, Set.of(RecordIds.bytes(commit))).build());
     }
 
@@ -350,7 +350,7 @@ final class FolderRecords {
     }
 
     void keepExport(CommitObject commit, Coverage coverage) {
-        Records unused = side.commit(records -> records.toBuilder()
+        Records _ = side.commit(records -> records.toBuilder()
                 .clearExportPatterns()
                 .addAllExportPatterns(coverage.encoded())
                 .clearMovedFrom()
@@ -360,7 +360,7 @@ final class FolderRecords {
 
     /** Keeps an export as a content with a later anchor, and releases its present one. */
     void moveExport(Export export, CommitObject anchor, Content content) {
-        Records unused = side.commitIfExists(
+        Records _ = side.commitIfExists(
                 records -> records.toBuilder()
                         .setMovedFrom(export.id)
                         .setMovedExport(content)

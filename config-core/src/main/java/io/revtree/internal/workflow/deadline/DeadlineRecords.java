@@ -121,7 +121,7 @@ final class DeadlineRecords {
 
     /** Writes the record of a commit that is about to go out, in place of that of its previous attempt. */
     void put(Entry entry) {
-        var unused = side.commit(table -> {
+        var _ = side.commit(table -> {
             if (table.find(entry) == null
                     && table.all().filter(each -> !hasEnded(each)).count() >= OPEN_MAX) {
                 throw new LimitExceededException(
@@ -152,7 +152,7 @@ final class DeadlineRecords {
 
     /** Removes the record of an attempt that can no longer land, unless it is that of a later attempt by now. */
     void lapse(Entry entry) {
-        var unused = side.commitIfExists(table -> {
+        var _ = side.commitIfExists(table -> {
             Entry old = find(table, entry);
             return old == null || hasEnded(old) ? table : table.remove(old);
         });
@@ -187,7 +187,7 @@ final class DeadlineRecords {
                                 table.put(entry.toBuilder().clearError().build()));
                 return table;
             };
-            var unused = side.commitIfExists(forget, () -> true);
+            var _ = side.commitIfExists(forget, () -> true);
         }
     }
 

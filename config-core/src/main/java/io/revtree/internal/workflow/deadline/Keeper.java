@@ -61,7 +61,7 @@ final class Keeper {
         this.endings = endings;
         this.leaseRef = new LeaseRef(
                 repository.store(), "deadlines", repository.settings().clock());
-        Registration unused = repository.onClose(this::stop);
+        Registration _ = repository.onClose(this::stop);
     }
 
     /** Keeps the deadline of a record that this root has just written. */

@@ -170,7 +170,7 @@ final class RollbackTree implements RollbackCursor.Result {
     /** Returns whether one more commit, which changes that tree, would overwrite a place of the target's change. */
     boolean isOverwrittenBy(Tree now, Tree changed) {
         AtomicBoolean isOverwritten = new AtomicBoolean();
-        Replay unused = withoutTarget.following(now, changed, conflict -> {
+        Replay _ = withoutTarget.following(now, changed, conflict -> {
             if (isOfTarget(conflict)) {
                 isOverwritten.set(true);
             }

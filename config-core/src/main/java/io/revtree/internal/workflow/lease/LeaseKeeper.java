@@ -206,7 +206,7 @@ public final class LeaseKeeper {
         try {
             Sighting seen = ref.read();
             if (seen != null && seen.value().getToken() == token) {
-                boolean unused = ref.replace(
+                boolean _ = ref.replace(
                         seen, Lease.newBuilder().setNumber(seen.value().getNumber()));
             }
         } catch (RuntimeException e) {

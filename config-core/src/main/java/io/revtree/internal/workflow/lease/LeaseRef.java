@@ -126,7 +126,7 @@ public final class LeaseRef {
 
     /** Creates the ref as free, unless it exists. The first holder gets a number above the given one. */
     public void create(long number) {
-        boolean unused = new RefWriter(store)
+        boolean _ = new RefWriter(store)
                 .create(
                         ref,
                         Lease.newBuilder()
@@ -138,7 +138,7 @@ public final class LeaseRef {
 
     /** Deletes the ref, unless it has changed. */
     public void delete(Sighting seen) {
-        boolean unused = new RefWriter(store).move(ref, seen.bytes, null);
+        boolean _ = new RefWriter(store).move(ref, seen.bytes, null);
     }
 
     /** Replaces a value once; returns false if it has changed. */

@@ -73,7 +73,7 @@ public record Landings(Repository repository, ProposalEntries entries) {
             if (now == null || !isOpen.test(now) || now.getLandingsCount() == 0) {
                 return now;
             }
-            Entry unused = settle(now, true);
+            Entry _ = settle(now, true);
         }
     }
 
@@ -94,7 +94,7 @@ public record Landings(Repository repository, ProposalEntries entries) {
         Commit newest = repository.branchNames().find(entry.getInto());
         CommitObject head =
                 newest == null ? null : repository.commits().read(newest.id().blob());
-        HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
+        HistoryCuts _ = repository.commits().reloadCuts(); // another process may have pruned
         Entry known = decided(entry, announced, head, fences);
         try {
             return known.equals(entry) ? entry : entries.change(entry, old -> decided(old, announced, head, fences));

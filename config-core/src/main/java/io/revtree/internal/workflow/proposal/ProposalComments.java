@@ -67,7 +67,7 @@ public final class ProposalComments {
                 .setAuthor(given.getAuthor())
                 .setTime(repository.now())
                 .build();
-        Tree unused = side.commit(tree -> {
+        Tree _ = side.commit(tree -> {
             List<StoredComment> earlier = on(tree, entry.getToken());
             if (earlier.stream().anyMatch(each -> each.getToken() == notice.getToken())) {
                 return tree;
@@ -116,7 +116,7 @@ public final class ProposalComments {
 
     /** Removes the comments of proposals that are not remembered any more. */
     public void removeOrphans() {
-        Tree unused = side.commitIfExists(this::withoutOrphans);
+        Tree _ = side.commitIfExists(this::withoutOrphans);
     }
 
     /** The entries are read after the comments, so an absent one is gone for good. */

@@ -126,13 +126,13 @@ public final class ProposalEntries {
                 || (state.hasRequiredApprovers
                         && state.entries.all().anyMatch(each -> each.getState() == Entry.State.OPEN));
         if (side.read(state -> state == null ? exist : state.hasRequiredApprovers != isNeeded.test(state))) {
-            Stored unused = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries));
+            Stored _ = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries));
         }
     }
 
     /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
     public void remove(Entry entry) {
-        Stored unused = side.commitIfExists(state -> {
+        Stored _ = side.commitIfExists(state -> {
             Entry old = state.find(entry);
             if (old == null) {
                 return state;

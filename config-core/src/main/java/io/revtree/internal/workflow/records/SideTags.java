@@ -36,7 +36,7 @@ public record SideTags(Repository repository, String prefix) {
 
     /** Deletes a tag if it is on the expected commit; null stands for any. */
     public void release(String name, @Nullable BlobId expected) {
-        boolean unused = repository.refs().delete(ref(name), expected, Duration.ZERO);
+        boolean _ = repository.refs().delete(ref(name), expected, Duration.ZERO);
     }
 
     public String ref(String name) {

@@ -145,7 +145,7 @@ class BranchMergeTest {
         CommitObject from =
                 topic.commit(info("merge"), merge(topic, shared)).next().commit();
         BranchMerge merge = merge(main, from);
-        BranchUpdate unused = merge.onto(main.head());
+        BranchUpdate _ = merge.onto(main.head());
 
         assertThat(main.commit(info("merge"), merge(main, shared)).forward()).isTrue();
         ConfigPath path = ConfigPath.parse("/adapters/shared");

@@ -72,7 +72,7 @@ class TextsTest {
 
     private static boolean canBeParsed(NodeType type, byte[] bytes) {
         try {
-            var unused = type.parse(bytes);
+            var _ = type.parse(bytes);
             return true;
         } catch (CorruptObjectException e) {
             return false;

@@ -142,7 +142,7 @@ class CompressionTest {
             byte[] flipped = stored.clone();
             flipped[bit / 8] ^= (byte) (1 << bit % 8);
             try {
-                var unused = ObjectReader.pointsAt(id, flipped);
+                var _ = ObjectReader.pointsAt(id, flipped);
                 assertThat(Compression.plain(flipped)).as("bit %s", bit).isEqualTo(plain);
             } catch (CorruptObjectException e) {
                 assertThat(e).hasMessageContaining(id.toString());

@@ -129,7 +129,7 @@ abstract class Applying {
 
     FolderReport report() {
         PreparedApply plan = prepare(root);
-        var unused = plan.preview();
+        var _ = plan.preview();
         return plan.report();
     }
 

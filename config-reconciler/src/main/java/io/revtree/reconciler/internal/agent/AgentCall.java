@@ -103,7 +103,7 @@ public final class AgentCall {
     /** Returns the error of a program without the secrets of its call. Without the rights or the key for these, the output is left out. */
     String error(ProgramExit exit, JsonCodec codec, AgentRights rights) {
         try {
-            JsonObject unused = input(codec, rights);
+            JsonObject _ = input(codec, rights);
             return errors.of(exit.error());
         } catch (ConfigException e) {
             return new ProgramExit(exit.code(), "the output is left out, since it may quote a secret").error();
@@ -126,7 +126,7 @@ public final class AgentCall {
                             settings.reads().stream(),
                             settings.readsReferences() ? assignment.references().stream() : Stream.empty())
                     .forEach(read -> assignment.record(Read.content(read, -1)));
-            Message unused = assignment.readWanted(null);
+            Message _ = assignment.readWanted(null);
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return isSuccess ? null : assignment;
         } catch (ConfigException e) {

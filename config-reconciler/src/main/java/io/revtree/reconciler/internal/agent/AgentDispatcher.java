@@ -106,7 +106,7 @@ public final class AgentDispatcher implements Dispatcher {
                     "the reconciler " + ledger.name() + " cannot work at this server, whose log has the reason");
         }
         if (hasLostState) {
-            var unused = submit(
+            var _ = submit(
                     edit -> { // after a failure, the agent's next wait says it again
                         edit.lost(agent.targets.toString());
                         return true;
@@ -142,7 +142,7 @@ public final class AgentDispatcher implements Dispatcher {
 
     /** Fails a call that its agent has not got. If that is not stored, the call times out. */
     public void undelivered(AgentCall call, Throwable fault) {
-        var unused =
+        var _ =
                 submit(edit -> end(call.path(), call.number(), call, CallEnding.UNREPORTED, call.error(fault), false)
                         .test(edit));
     }

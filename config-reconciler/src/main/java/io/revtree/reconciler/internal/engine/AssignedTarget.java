@@ -37,7 +37,7 @@ public final class AssignedTarget<M extends Message> implements Target<M> {
         this.view = new RecordingView(assignment.view(revealed), this::record);
         if (wanted == null) {
             // Wiping needs the applied state, so its secrets decide whether there is a call.
-            var unused = assignment.readApplied(revealed);
+            var _ = assignment.readApplied(revealed);
         }
     }
 

@@ -314,7 +314,7 @@ public final class Engine {
 
     private void collectGarbage() {
         try {
-            var unused =
+            var _ =
                     root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(COLLECTED_PER_SECOND_MAX));
         } catch (RuntimeException e) {
             if (!isStopping) {

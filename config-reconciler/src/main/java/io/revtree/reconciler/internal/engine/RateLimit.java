@@ -31,7 +31,7 @@ public final class RateLimit {
     }
 
     public void take(long calls) {
-        int unused = available(); // or the idle time before these calls would pay for them
+        int _ = available(); // or the idle time before these calls would pay for them
         permits -= (double) calls;
     }
 

@@ -515,14 +515,14 @@ public final class SampleProgram implements Function<KvStore, List<String>> {
         root.branch("dropped later", "main").remove("/racks/r9");
         try (ConfigRoot later = open(store, new SetClock(AHEAD))) {
             later.deleteBranch("dropped later", TEN_YEARS);
-            Registration unused = later.pin("main~3", TEN_YEARS);
+            Registration _ = later.pin("main~3", TEN_YEARS);
             Pruned pruned = later.prune(Retention.lastCommits(5)
                     .on("long", Retention.since(LONG_AGO))
                     .grace(TEN_YEARS));
             tell("pruned", pruned.dropped() + " of " + (pruned.dropped() + pruned.kept()));
         }
         try (ConfigRoot earlier = open(store, new SetClock(LONG_AGO))) {
-            Registration unused = earlier.pin("v1.0", Duration.ofHours(1));
+            Registration _ = earlier.pin("v1.0", Duration.ofHours(1));
         }
         clock.next();
         root.refresh();

@@ -35,7 +35,7 @@ public final class IdentityField {
 
     /** Throws {@link InvalidPathException} if the targets lack the field, or it cannot be an identity. */
     public static void check(String name, TargetPattern pattern, TreeSchema schema) {
-        List<NestedValue> unused = pattern.scalars(name, schema, "identify a device");
+        List<NestedValue> _ = pattern.scalars(name, schema, "identify a device");
     }
 
     /** Returns the device that the node of a target names; nothing for a removed target or an unset field. */

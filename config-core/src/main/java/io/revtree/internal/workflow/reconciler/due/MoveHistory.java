@@ -113,7 +113,7 @@ public final class MoveHistory {
     }
 
     private void readAhead(List<CommitObject> commits) {
-        var unused = repository.reader().together(commits, commit -> {
+        var _ = repository.reader().together(commits, commit -> {
             CommitObject parent = repository.commits().parent(commit);
             return parent == null ? Set.of() : changed(new CommitStep(state(parent), state(commit)));
         });

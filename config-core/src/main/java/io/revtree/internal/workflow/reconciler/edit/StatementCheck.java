@@ -174,7 +174,7 @@ public final class StatementCheck {
 
     private boolean hasCommit(String commit) {
         try {
-            var unused = repository.commits().read(RecordIds.id(ByteString.fromHex(commit)));
+            var _ = repository.commits().read(RecordIds.id(ByteString.fromHex(commit)));
             return true;
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return false;

@@ -71,7 +71,7 @@ public final class FleetReader {
             slots.clear();
         }
         FleetCensus census =
-                slots.computeIfAbsent(question, unused -> new Slot()).census(parts, newest, readable, query.by());
+                slots.computeIfAbsent(question, _ -> new Slot()).census(parts, newest, readable, query.by());
         String group = query.group();
         return group == null ? census.page(query.offset()) : census.page(group, query.offset());
     }

@@ -43,7 +43,7 @@ final class GroupField {
     }
 
     private static void check(String name, TargetPattern pattern, CommitState head) {
-        var unused = pattern.scalars(name, head.nextSchema(), "group targets");
+        var _ = pattern.scalars(name, head.nextSchema(), "group targets");
     }
 
     private static boolean canGroup(String name, TargetPattern pattern, CommitState head) {

@@ -149,7 +149,7 @@ public final class Ledger {
     public void markDriverRecordsAsCopies() {
         try {
             for (String other : names(repository)) {
-                LedgerRecords unused = sideBranch(repository, other).commitIfExists(records -> {
+                LedgerRecords _ = sideBranch(repository, other).commitIfExists(records -> {
                     if (!records.hasAgents() && records.pause().reason() != PauseState.Reason.COPY) {
                         CopiedLedger.mark(records, repository.now());
                     }

@@ -30,7 +30,7 @@ record LedgerRegistration(Ledger ledger) {
         if (options.hasIdentity()) {
             IdentityField.check(options.identity(), pattern, head.nextSchema());
         }
-        var unused = new KindField(waves.canaryPer(), pattern, head);
+        var _ = new KindField(waves.canaryPer(), pattern, head);
         if (CallWindow.parse(waves.window()).looksEmpty()) {
             LOG.warn(
                     "The window '{}' ends when it begins, so it is OPEN for 24 hours. To allow no calls, use revtree pause",

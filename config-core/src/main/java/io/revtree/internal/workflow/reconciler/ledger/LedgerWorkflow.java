@@ -61,7 +61,7 @@ public final class LedgerWorkflow implements Workflow {
     @Override
     public void admitMigration(Branch branch, BranchHead head, Tree tree, BlobId schema) {
         for (String name : ledgers.names()) {
-            boolean unused = Ledger.sideBranch(repository, name).read(records -> {
+            boolean _ = Ledger.sideBranch(repository, name).read(records -> {
                 if (records == null || !records.settings().branch().equals(branch.name())) {
                     return false;
                 }
@@ -104,7 +104,7 @@ public final class LedgerWorkflow implements Workflow {
         try {
             Ledger ledger = ledgers.reader(name).ledger();
             if (isFollowed.test(ledger.branch()) && !Release04Guard.hasOldWaves(ledgers.reader(name))) {
-                LedgerSnapshot unused = ledger.edit(true, edit -> {});
+                LedgerSnapshot _ = ledger.edit(true, edit -> {});
             }
         } catch (ConfigException e) {
             LOG.warn("The records of the reconciler {} do not follow its branch: {}", name, e.getMessage());

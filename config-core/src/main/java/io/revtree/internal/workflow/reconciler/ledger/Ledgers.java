@@ -139,7 +139,7 @@ public final class Ledgers {
 
     /** Throws {@link io.revtree.DeadlineException} if the waves of a reconciler cannot confirm the commit of a tree on a head in time. */
     public void admitDeadline(String name, Duration within, Branch branch, BranchHead head, Tree tree) {
-        boolean unused = reader(name).side().read(records -> {
+        boolean _ = reader(name).side().read(records -> {
             if (records == null || !records.hasWaves()) {
                 return false;
             }
@@ -223,7 +223,7 @@ public final class Ledgers {
         SideBranch<LedgerRecords> side = reader(name).side();
         // Release 0.3 pauses without an alarm. Every commit raises the missing alarms, so one without edits is enough.
         if (side.read(stored -> stored != null && raiseInMemory(stored))) {
-            LedgerRecords unused = side.commitIfExists(same -> same);
+            LedgerRecords _ = side.commitIfExists(same -> same);
         }
         return side.read(stored -> stored == null ? List.of() : stored.alarms().all());
     }

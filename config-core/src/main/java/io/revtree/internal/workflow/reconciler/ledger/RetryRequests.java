@@ -24,7 +24,7 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
 
     long retry(String path) {
         AtomicLong count = new AtomicLong();
-        LedgerSnapshot unused = ledger.edit(false, edit -> {
+        LedgerSnapshot _ = ledger.edit(false, edit -> {
             LedgerRecords records = edit.targets().records();
             String place = spelled(edit, path);
             List<String> paths = visibleTargets(edit).targetsAt(records, place, "", false, Long.MAX_VALUE);
@@ -44,7 +44,7 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
     /** Retries the targets that have an error, or that hold a roll-out. */
     long retryAll() {
         AtomicLong count = new AtomicLong();
-        LedgerSnapshot unused = ledger.edit(false, edit -> {
+        LedgerSnapshot _ = ledger.edit(false, edit -> {
             LedgerRecords records = edit.targets().records();
             Stream<String> holding = Stream.concat(
                     records.rollouts().needingWave().stream()
@@ -83,7 +83,7 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
 
     long giveUp(String path) {
         AtomicLong count = new AtomicLong();
-        LedgerSnapshot unused = ledger.edit(false, edit -> {
+        LedgerSnapshot _ = ledger.edit(false, edit -> {
             LedgerRecords records = edit.targets().records();
             String place = spelled(edit, path);
             List<TargetState> removed =

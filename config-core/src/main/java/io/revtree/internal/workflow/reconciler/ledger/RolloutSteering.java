@@ -48,7 +48,7 @@ final class RolloutSteering {
 
     /** Counts a wave as passed. The caller names it, so that a repeated request does not pass the next one too. */
     void pass(long number, int wave) {
-        LedgerSnapshot unused = edit((edit, planner) -> {
+        LedgerSnapshot _ = edit((edit, planner) -> {
             boolean isPresent = open(edit).stream().anyMatch(each -> each.number() == number && each.wave() == wave);
             if (isPresent && planner.waves().skip(number)) {
                 edit.waves().ifPresent(WaveProgress::openWave);
@@ -68,7 +68,7 @@ final class RolloutSteering {
     }
 
     void stop(String author) {
-        LedgerSnapshot unused = edit((edit, planner) -> {
+        LedgerSnapshot _ = edit((edit, planner) -> {
             planner.beginWaitingRollouts();
             List<Rollout> open = open(edit);
             if (open.isEmpty()) {

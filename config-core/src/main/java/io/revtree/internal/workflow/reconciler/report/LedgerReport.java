@@ -71,7 +71,7 @@ public final class LedgerReport {
         }
         return parts.computeIfAbsent(
                 root,
-                unused -> new LedgerReport(view.restrictedBy(new Redaction(
+                _ -> new LedgerReport(view.restrictedBy(new Redaction(
                         view.records(), new VisibleTargets(root), new VisibleLayers(repository, state, nodes)))));
     }
 

@@ -69,7 +69,7 @@ public final class TargetReport {
 
     /** Returns the states of all targets that are not applied, given whether an instance is alive. */
     public Map<String, Fleet.State> pending(boolean hasInstance) {
-        return pending.computeIfAbsent(hasInstance, unused -> {
+        return pending.computeIfAbsent(hasInstance, _ -> {
             Map<String, Fleet.State> states = new LinkedHashMap<>();
             records.targets()
                     .all()

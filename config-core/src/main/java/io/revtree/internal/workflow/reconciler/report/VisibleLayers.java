@@ -75,7 +75,7 @@ final class VisibleLayers {
         }
         return known.computeIfAbsent(
                 new Place(state.commit().id(), path),
-                unused -> state.heirsWithin(ConfigPath.parse(path))
+                _ -> state.heirsWithin(ConfigPath.parse(path))
                         .filter(heir -> heir.place().isIn(visible))
                         .allMatch(heir -> heir.isReadableIn(visible)));
     }

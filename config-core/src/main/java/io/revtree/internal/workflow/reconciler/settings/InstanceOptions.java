@@ -72,7 +72,7 @@ public final class InstanceOptions {
         if (sizes.strip().equalsIgnoreCase(NONE)) {
             return with(policy.withSizes(NONE));
         }
-        var unused = new WaveSizes(sizes);
+        var _ = new WaveSizes(sizes);
         return with(policy.withSizes(sizes.replaceAll("\\s", "")));
     }
 
@@ -104,7 +104,7 @@ public final class InstanceOptions {
     }
 
     public InstanceOptions withWindow(String text) {
-        var unused = CallWindow.parse(text);
+        var _ = CallWindow.parse(text);
         return with(policy.withWindow(filled("the window", text)));
     }
 
