@@ -583,7 +583,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             lostUpdates.checkOwnCommits(reads());
         }
         CommitAttempt attempt = new CommitAttempt() {
-            /** The conflict after which the edits have run again. Their first run must then not land, since the caller saw a later one. */
+            // The conflict after which the edits have run again. Their first run must then not land, since the caller
+            // saw a later one.
             private @Nullable MergeConflictException repeatedFor;
 
             @Override
@@ -735,6 +736,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /** Returns whether the commit of this transaction has failed with an exception that a try on a newer state may avoid. */
+    @SuppressWarnings("ReferenceEquality") // only the exception that this commit threw counts
     boolean hasLost(ConfigException fault) {
         return fault == loss && !lacksContent;
     }

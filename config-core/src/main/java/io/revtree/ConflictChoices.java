@@ -227,7 +227,7 @@ public final class ConflictChoices {
 
     private static Function<Conflict, MergeChoice> decide(List<Reading> readings) {
         List<Reading> longestFirst = readings.stream()
-                .sorted(Comparator.comparing(reading -> -reading.place.length()))
+                .sorted(Comparator.comparingInt(reading -> -reading.place.length()))
                 .toList();
         return conflict -> {
             FieldAddress place = FieldAddress.of(conflict);

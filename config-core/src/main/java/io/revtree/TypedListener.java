@@ -75,8 +75,10 @@ final class TypedListener<M extends Message> implements ConfigListener {
 
     /** Returns the elements in an owner that has only this list, without their children. */
     private List<Message> elements(@Nullable Message owner) {
-        return Stream.ofNullable(owner)
-                .flatMap(present -> present.getAllFields().values().stream())
+        if (owner == null) {
+            return List.of();
+        }
+        return owner.getAllFields().values().stream()
                 .flatMap(list -> ((List<?>) list).stream())
                 .map(element -> ownFields((Message) element))
                 .toList();

@@ -280,7 +280,7 @@ class CollectingTest {
     }
 
     /** Creates another ref to the same commit, then deletes the first one. */
-    private interface Successor {
+    interface Successor {
         Registration name(ConfigRoot root, String commit, int number);
     }
 

@@ -224,13 +224,11 @@ class JsonPatchTest {
     private static Voltha mutated(Voltha tree, Random random) {
         Voltha.Builder next = tree.toBuilder();
         for (int i = next.getAdaptersCount() - 1; i >= 0; i--) {
-            int what = random.nextInt(8);
-            if (what == 0) {
-                next.removeAdapters(i);
-            } else if (what == 1) {
-                next.setAdapters(i, randomAdapter(next.getAdapters(i).getId(), random));
-            } else if (what == 2) {
-                next.addAdapters(randomAdapter(next.getAdapters(i).getId() + "x", random));
+            switch (random.nextInt(8)) {
+                case 0 -> next.removeAdapters(i);
+                case 1 -> next.setAdapters(i, randomAdapter(next.getAdapters(i).getId(), random));
+                case 2 -> next.addAdapters(randomAdapter(next.getAdapters(i).getId() + "x", random));
+                default -> {}
             }
         }
         for (int i = next.getDevicesCount() - 1; i >= 0; i--) {

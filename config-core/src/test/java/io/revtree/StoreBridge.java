@@ -29,20 +29,22 @@ record StoreBridge(ClassLoader earlier) {
     }
 
     private Object convert(Object value, ClassLoader to) {
-        if (value instanceof Map<?, ?> map) {
-            Map<Object, Object> converted = new LinkedHashMap<>();
-            map.forEach((key, bytes) -> converted.put(convert(key, to), bytes));
-            return converted;
-        } else if (value instanceof Collection<?> ids) {
-            return ids.stream().map(id -> convert(id, to)).toList();
-        } else if (value instanceof Stream<?> ids) {
-            return ids.map(id -> convert(id, to));
-        }
-        try {
-            return convertSingle(value, to);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        return switch (value) {
+            case Map<?, ?> map -> {
+                Map<Object, Object> converted = new LinkedHashMap<>();
+                map.forEach((key, bytes) -> converted.put(convert(key, to), bytes));
+                yield converted;
+            }
+            case Collection<?> ids -> ids.stream().map(id -> convert(id, to)).toList();
+            case Stream<?> ids -> ids.map(id -> convert(id, to));
+            case null, default -> {
+                try {
+                    yield convertSingle(value, to);
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        };
     }
 
     private Object convertSingle(Object value, ClassLoader to) throws ReflectiveOperationException {
@@ -66,6 +68,7 @@ record StoreBridge(ClassLoader earlier) {
         return value instanceof Registration ? proxy(Registration.class, value) : value;
     }
 
+    @SuppressWarnings("ReferenceEquality") // implements equals of the proxy
     private Object proxy(Class<?> type, Object target) throws ClassNotFoundException {
         return Proxy.newProxyInstance(
                 earlier,

@@ -175,6 +175,7 @@ class WrongFormTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // tells the two arrays of the loop apart
     void cutsWithTrailingBytesOrUnknownFlagsAreFound() {
         try (KvStore store = KvStores.open("memory:")) {
             try (ConfigRoot root = ConfigRoot.create(store, TreeTestBase.base())) {

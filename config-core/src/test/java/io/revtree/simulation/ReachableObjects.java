@@ -82,7 +82,7 @@ final class ReachableObjects {
             if (pending && tag.pending() != null) {
                 ids.add(tag.pending());
             }
-            return ids;
+            return List.copyOf(ids);
         }
         if (ref.startsWith(ExpiringRef.PREFIX)) {
             ExpiringRef expiring = ExpiringRef.parse(ref, value);

@@ -103,6 +103,7 @@ final class Scheduler {
     }
 
     /** Lets the waiting threads of a dead process continue to their end. */
+    @SuppressWarnings("ReferenceEquality") // a process has only its identity
     void died(SimulatedProcess process) {
         for (SimulatedThread thread : threads) {
             if (thread.process == process) {

@@ -263,17 +263,17 @@ final class StepCount {
 
     /** Converts a value of protobuf, as the library does each time that it reads a field. */
     private Object asInCel(Object value) {
-        if (value instanceof Integer number) {
-            return number.longValue();
-        } else if (value instanceof EnumValueDescriptor constant) {
-            return (long) constant.getNumber();
-        } else if (value instanceof ByteString bytes) {
-            steps += bytes.size() / SCANNED_PER_STEP;
-            return bytes.toStringUtf8();
-        } else if (value instanceof List<?> list) {
-            return elements(list);
-        }
-        return value instanceof Message message ? unwrapped(message) : value;
+        return switch (value) {
+            case Integer number -> number.longValue();
+            case EnumValueDescriptor constant -> (long) constant.getNumber();
+            case ByteString bytes -> {
+                steps += bytes.size() / SCANNED_PER_STEP;
+                yield bytes.toStringUtf8();
+            }
+            case List<?> list -> elements(list);
+            case Message message -> unwrapped(message);
+            case null, default -> value;
+        };
     }
 
     private Object elements(List<?> list) {

@@ -110,7 +110,7 @@ final class CassandraStore implements KvStore {
     @Override
     public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
         if (!reading(setup::hasTables)) {
-            return Map.of();
+            return new HashMap<>();
         }
         Map<BlobId, byte[]> found = new HashMap<>(2 * ids.size());
         List<BlobId> all = List.copyOf(ids);

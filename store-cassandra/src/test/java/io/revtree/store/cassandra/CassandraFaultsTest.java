@@ -284,6 +284,7 @@ class CassandraFaultsTest {
     }
 
     /** Returns a node that has only what messages use. */
+    @SuppressWarnings("ReferenceEquality") // implements equals of the proxy
     private static Node node(String host) {
         DefaultEndPoint endPoint = new DefaultEndPoint(new InetSocketAddress(host, 9042));
         return (Node) Proxy.newProxyInstance(

@@ -125,6 +125,7 @@ class ConsulKeysTest {
 
     @Test
     @DisplayName("of one tree are never keys of another")
+    @SuppressWarnings("ReferenceEquality") // a function has only its identity
     void keepTreesApart() {
         for (String one : TEXTS) {
             for (String other : TEXTS) {

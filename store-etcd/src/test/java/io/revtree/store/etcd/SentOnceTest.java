@@ -74,7 +74,7 @@ class SentOnceTest {
         }
     }
 
-    private enum Refusal {
+    enum Refusal {
         NO_LEADER(Status.Code.UNAVAILABLE, "etcdserver: no leader", StoreUnavailableException.class, "majority"),
         DROPPED(Status.Code.UNKNOWN, "raft proposal dropped", StoreUnavailableException.class, "majority"),
         LEARNER(

@@ -28,6 +28,7 @@ final class ExistingJedisClient implements MasterConnector {
      *
      * @throws IllegalArgumentException if the client is of a kind that hides its connections
      */
+    @SuppressWarnings("IfChainToSwitch") // a switch would load all three classes, and an older Jedis can lack some
     ExistingJedisClient(UnifiedJedis client, RedisSettings settings) {
         faults = new RedisFaults(settings);
         if (client instanceof RedisClient single) {

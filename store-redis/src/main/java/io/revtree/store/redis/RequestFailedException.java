@@ -77,6 +77,7 @@ final class RequestFailedException extends RuntimeException {
     }
 
     /** Returns the message of the deepest cause that has one. */
+    @SuppressWarnings("ReferenceEquality") // stops at an exception that is its own cause
     String reason() {
         String reason = null;
         Throwable last = null;

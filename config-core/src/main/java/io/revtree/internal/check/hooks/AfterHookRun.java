@@ -153,11 +153,11 @@ public final class AfterHookRun {
         List<Reached> found = new ArrayList<>();
         try {
             hooks.reachAfter(outcome, (hook, change) -> found.add(new Reached(hook, change)));
-            return found;
         } catch (RuntimeException e) {
             hooks.reports().skipped(outcome.commit(), e);
-            return List.of();
+            found.clear();
         }
+        return found;
     }
 
     private LandedCommit outcome() {

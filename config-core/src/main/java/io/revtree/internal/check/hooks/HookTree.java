@@ -60,6 +60,7 @@ final class HookTree<H> {
     }
 
     /** Returns this tree without a hook; the same tree if it does not have the hook. */
+    @SuppressWarnings("ReferenceEquality") // an equal hook is another registration
     HookTree<H> without(List<String> segments, H hook) {
         if (segments.isEmpty()) {
             return new HookTree<>(here.stream().filter(other -> other != hook).toList(), below);

@@ -40,6 +40,7 @@ record RegisteredReadHooks(HookTree<ReadHook> hooks) implements ReadHooks {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for a hook that returns its input
     private static Message checked(
             Message input,
             @Nullable Message result,

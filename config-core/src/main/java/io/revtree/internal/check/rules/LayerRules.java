@@ -11,7 +11,6 @@ import io.revtree.internal.tree.walk.NodePair;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ final class LayerRules {
         if (layers.isEmpty() && !isOfLayers) {
             return violation;
         }
-        Stream<String> all = Stream.of(heir, Objects.requireNonNullElse(earlier, heir))
+        Stream<String> all = Stream.of(heir, earlier == null ? heir : earlier)
                 .flatMap(node -> node.layers().stream())
                 .map(LazyPath::toString);
         return new Violation(

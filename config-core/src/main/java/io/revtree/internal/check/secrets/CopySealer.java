@@ -35,6 +35,7 @@ public final class CopySealer implements ReadHooks {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same array means that nothing was sealed
     public Message seen(Message own, NodeType type, @Nullable ChildField child, Supplier<ConfigPath> path) {
         byte[] old = own.toByteArray();
         byte[] sealed = secrets.replaced(LazyPath.of(root, path.get()), old, this::sealed);

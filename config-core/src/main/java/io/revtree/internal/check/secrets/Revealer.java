@@ -64,6 +64,7 @@ public final class Revealer implements ReadHooks {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same array means that nothing was revealed
     public Message seen(Message own, NodeType type, @Nullable ChildField child, Supplier<ConfigPath> path) {
         byte[] sealed = own.toByteArray();
         byte[] plain = secrets.replaced(LazyPath.of(root, path.get()), sealed, this::revealed);

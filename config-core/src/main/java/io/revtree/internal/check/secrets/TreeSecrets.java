@@ -201,6 +201,7 @@ public final class TreeSecrets {
     }
 
     /** Returns a hashed tree with other own fields in some nodes, which are the later ones of the pairs. */
+    @SuppressWarnings("ReferenceEquality") // a rewrite returns the same array if nothing changes
     public static Tree withFields(Tree tree, Iterable<NodePair> nodes, Rewrite rewrite) {
         Node root = tree.root();
         for (NodePair pair : nodes) {

@@ -79,6 +79,7 @@ public final class CollectionEpochs {
     }
 
     /** Replaces the value of a ref and returns the new one; writes nothing if both are the same. */
+    @SuppressWarnings("ReferenceEquality") // a change returns the same array to write nothing
     private byte[] replace(String ref, Function<byte @Nullable [], byte @Nullable []> change) {
         UnknownOutcomeException unconfirmed = null;
         for (int made = 0; made < TRIES_MAX; made++) {

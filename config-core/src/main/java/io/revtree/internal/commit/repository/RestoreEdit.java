@@ -81,7 +81,6 @@ public final class RestoreEdit {
                         states.add(tree);
                     }
                 });
-        Collections.reverse(states);
-        return states;
+        return Collections.unmodifiableList(states.reversed());
     }
 }

@@ -244,6 +244,7 @@ final class RewritePlan {
     }
 
     /** Converted messages get the canonical form of their new type, which has one member of a oneof, and no real-time field. */
+    @SuppressWarnings("ReferenceEquality") // descriptors have only their identity
     private void checkNothingIsDisplaced(List<Link> links) {
         Map<OneofDescriptor, Object> origins = new HashMap<>();
         for (Link link : links.stream().filter(this::isStored).toList()) {

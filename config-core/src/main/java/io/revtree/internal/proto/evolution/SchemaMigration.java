@@ -8,6 +8,7 @@ import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.option.SecretMarks;
 import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.rewrite.ValueSpelling;
@@ -137,10 +138,11 @@ public record SchemaMigration(
      * {@link #storedRules}.
      */
     SchemaMigration keepingOptionsOf(TreeSchema stored) {
+        Rewrite rewrite = steps.rewrite();
+        Stream<Step> conversions = rewrite == null ? Stream.empty() : Steps.of(rewrite);
         List<FieldDescriptor> gone = Stream.concat(
                         steps.removed().stream().map(RemovedField::toString),
-                        Stream.ofNullable(steps.rewrite())
-                                .flatMap(Steps::of)
+                        conversions
                                 .filter(step -> Steps.isThroughJson(step)
                                         || !step.getFrom().equals(step.getTo()))
                                 .map(Step::getField))

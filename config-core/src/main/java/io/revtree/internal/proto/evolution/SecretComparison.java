@@ -11,6 +11,7 @@ import io.revtree.internal.proto.option.SchemaTypes;
 import io.revtree.internal.proto.option.SecretMarks;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ public final class SecretComparison {
                 lacked.add(type);
             }
         });
-        return lacked;
+        return Collections.unmodifiableList(lacked);
     }
 
     /** Returns the test for the fields whose values are secrets, or can hold some. It goes by full names. */

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +62,7 @@ public final class RuleText {
                 texts.add(name + "." + name(field, "(%s)") + " = " + text(field, each));
             }
         });
-        return texts;
+        return Collections.unmodifiableList(texts);
     }
 
     /** Returns the files that declare the names in the texts. */

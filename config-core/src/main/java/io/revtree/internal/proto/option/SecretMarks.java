@@ -10,6 +10,7 @@ import io.revtree.internal.proto.option.OwnerOptions.Slot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +69,7 @@ public final class SecretMarks {
                 problems.add(name + ": " + problem);
             }
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     /** Returns a line with place and remedy for each extension with the annotation, which would have no effect. */

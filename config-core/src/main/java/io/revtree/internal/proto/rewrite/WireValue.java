@@ -62,6 +62,7 @@ public record WireValue(int wireType, long bits, ByteString bytes) {
     }
 
     /** Returns the numbers of a packed list, which all have one wire type. */
+    @SuppressWarnings("MixedMutabilityReturnType") // the caller copies it; a wrapper would cost an allocation per list
     List<WireValue> unpacked(int type) {
         List<WireValue> values = new ArrayList<>();
         int width = type == WireFormat.WIRETYPE_FIXED32 ? 4 : 8;

@@ -69,13 +69,10 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
 
         /** Returns a few words for the first steps; empty if there are none. */
         public String described() {
-            List<String> converted = Stream.ofNullable(rewrite)
-                    .flatMap(Steps::of)
-                    .map(step -> step.getField())
-                    .distinct()
-                    .toList();
             List<String> parts = new ArrayList<>();
             if (rewrite != null) {
+                List<String> converted =
+                        Steps.of(rewrite).map(step -> step.getField()).distinct().toList();
                 parts.add(converted.isEmpty() ? "rename types" : "convert " + SchemaProblems.firstOf(converted));
             }
             if (!removed.isEmpty()) {

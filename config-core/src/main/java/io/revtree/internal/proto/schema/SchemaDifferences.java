@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.wire.FieldRole;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +36,7 @@ final class SchemaDifferences extends SchemaWalk {
                     .formatted(storedSide, stored.fullName(), programSide, program.fullName()));
         }
         nodes(stored, program);
-        return differences;
+        return Collections.unmodifiableList(differences);
     }
 
     private void nodes(NodeType stored, NodeType program) {

@@ -61,15 +61,13 @@ abstract sealed class Parts permits MessageFields, AnyContent, MapEntries, ListE
         if (!message.getUnknownFields().asMap().isEmpty()) {
             return null;
         }
-        switch (type.getFullName()) {
-            case ANY -> {
-                return AnyContent.of(whole, message);
-            }
+        return switch (type.getFullName()) {
+            case ANY -> AnyContent.of(whole, message);
             case STRUCT, LIST -> {
                 FieldDescriptor only = type.findFieldByNumber(1);
                 List<?> items = (List<?>) message.getField(only);
                 Function<List<Object>, Object> inMessage = changed -> wrap.apply(withField(message, only, changed));
-                return only.isMapField()
+                yield only.isMapField()
                         ? new MapEntries(whole, only, items, true, inMessage)
                         : new ListElements(whole, only, items, inMessage);
             }
@@ -77,14 +75,12 @@ abstract sealed class Parts permits MessageFields, AnyContent, MapEntries, ListE
                 FieldDescriptor kind = whole.value() == null
                         ? type.findFieldByName("struct_value")
                         : message.getOneofFieldDescriptor(type.getOneofs().get(0));
-                return kind != null && message.getField(kind) instanceof Message inner
+                yield kind != null && message.getField(kind) instanceof Message inner
                         ? ofOwnForm(whole, inner, changed -> withField(message, kind, changed))
                         : null;
             }
-            default -> {
-                return null;
-            }
-        }
+            default -> null;
+        };
     }
 
     /** Returns a message with another value in a field; null clears it. The result takes messages of any class as values. */

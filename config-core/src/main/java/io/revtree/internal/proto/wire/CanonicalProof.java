@@ -159,35 +159,27 @@ final class CanonicalProof {
 
     /** Returns the end of a value, if it is in its one valid form. */
     private static int valueEnd(FieldShape field, byte[] bytes, int at, int to, int depth) {
-        switch (field.kind) {
+        return switch (field.kind) {
             case INT32, UINT32, INT64, BOOL, CLOSED_ENUM -> {
                 if (at < to && bytes[at] >= 0 && bytes[at] <= 1 && field.kind != FieldKind.CLOSED_ENUM) {
-                    return at + 1;
+                    yield at + 1;
                 }
                 int end = Varint.end(bytes, at, to);
                 if (end < 0) {
-                    return NO;
+                    yield NO;
                 }
                 long value = Varint.value(bytes, at, end);
-                return value == field.kind.normal(value) && field.knows(value) ? end : NO;
+                yield value == field.kind.normal(value) && field.knows(value) ? end : NO;
             }
-            case FIXED32 -> {
-                return within(at + 4, to);
-            }
-            case FIXED64 -> {
-                return within(at + 8, to);
-            }
-            case BYTES -> {
-                return spanEnd(bytes, at, to);
-            }
+            case FIXED32 -> within(at + 4, to);
+            case FIXED64 -> within(at + 8, to);
+            case BYTES -> spanEnd(bytes, at, to);
             case MESSAGE -> {
                 int end = spanEnd(bytes, at, to);
-                return end != NO && holds(field.within(), bytes, spanFrom(bytes, at), end, depth + 1) ? end : NO;
+                yield end != NO && holds(field.within(), bytes, spanFrom(bytes, at), end, depth + 1) ? end : NO;
             }
-            default -> {
-                return NO;
-            }
-        }
+            default -> NO;
+        };
     }
 
     /** Returns the end of the bytes whose length is at {@code at}. */

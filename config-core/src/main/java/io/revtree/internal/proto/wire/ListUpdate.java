@@ -82,7 +82,7 @@ final class ListUpdate {
     void messages(List<Slice> before, List<Slice> now, ByteWriter out) {
         List<Slice> all = stored.values();
         boolean[] taken = new boolean[before.size()];
-        List<@Nullable Slice> found = new ArrayList<>(Collections.nCopies(now.size(), null));
+        List<@Nullable Slice> found = new ArrayList<@Nullable Slice>(Collections.nCopies(now.size(), null));
         for (int i = 0; i < Math.min(now.size(), before.size()); i++) {
             if (now.get(i).holdsSame(before.get(i))) {
                 taken[i] = true;

@@ -151,6 +151,7 @@ public final class TreeDiff {
     private void field(ConfigPath path, DiffScope scope, ChildField field, @Nullable Node from, @Nullable Node to) {
         Child before = from == null ? null : from.child(field.number());
         Child after = to == null ? null : to.child(field.number());
+        @SuppressWarnings("ReferenceEquality") // a shortcut for a shared child
         DiffScope below = before == after ? null : scope.below(field);
         if (below == null) {
             return;

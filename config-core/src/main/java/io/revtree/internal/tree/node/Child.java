@@ -19,6 +19,7 @@ public sealed interface Child {
     int number();
 
     /** Returns whether two hashed nodes have the same content in a child field; null stands for an empty one. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut for a shared child
     static boolean isSame(@Nullable Child one, @Nullable Child other) {
         if (one == other) {
             return true;

@@ -173,23 +173,17 @@ final class NodeBody {
                         "the child field " + field.name() + " has the form " + form + ", which contradicts the schema");
             }
             NodeCodec child = codec.context().codec(field.type());
-            switch (form) {
-                case SINGLE_INSIDE -> {
-                    return new Child.Single(field, child, inside(child, reader.bytes()));
-                }
-                case SINGLE_LINKED -> {
-                    return new Child.Single(field, child, take(1).get(0));
-                }
+            return switch (form) {
+                case SINGLE_INSIDE -> new Child.Single(field, child, inside(child, reader.bytes()));
+                case SINGLE_LINKED -> new Child.Single(field, child, take(1).get(0));
                 case KEYED_INSIDE, LISTED_INSIDE -> {
                     byte[] body = reader.bytes();
                     List<BlobId> taken = take(ProllyMap.linksTakenBy(body, 0, body.length));
-                    return new Child.Many(
+                    yield new Child.Many(
                             field, Container.of(ProllyMap.inside(child.maps(), body, 0, body.length, taken)));
                 }
-                default -> {
-                    return new Child.Many(field, Container.of(ProllyMap.linked(child.maps(), take(1).get(0))));
-                }
-            }
+                default -> new Child.Many(field, Container.of(ProllyMap.linked(child.maps(), take(1).get(0))));
+            };
         }
 
         private static int formOf(ChildField field, boolean inside) {

@@ -175,6 +175,7 @@ public final class SetState {
      * @param path the place of this state
      * @param max the most places; the fewer, the higher they are
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it; a wrapper would cost an allocation per level
     public List<ConfigPath> places(ConfigPath path, int max) {
         List<ConfigPath> paths = new ArrayList<>();
         List<SetState> states = new ArrayList<>();
@@ -266,6 +267,7 @@ public final class SetState {
         return false;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // the one caller only reads it; a wrapper would cost an allocation per state
     private List<SetState> successors() {
         if (container == null) {
             return type.children().stream().map(this::below).toList();

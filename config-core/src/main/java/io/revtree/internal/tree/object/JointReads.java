@@ -50,6 +50,7 @@ final class JointReads {
     }
 
     /** Reads blobs from a store; within a joint read, takes them from those that were fetched, or abandons that read. */
+    @SuppressWarnings("ReferenceEquality") // a joint read belongs to one instance of a store
     static Map<BlobId, byte[]> blobs(KvStore store, List<BlobId> ids) {
         JointReads running = RUNNING.get();
         return running == null || running.store != store ? store.readBlobs(ids) : running.fetchedOrAbandon(ids);

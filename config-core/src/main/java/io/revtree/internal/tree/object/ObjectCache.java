@@ -33,6 +33,7 @@ final class ObjectCache {
     record CacheKey(BlobId id, ObjectDecoder<?> decoder) {
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // a decoder counts by identity, as in hashCode
         public boolean equals(@Nullable Object object) {
             return object instanceof CacheKey other && decoder == other.decoder && id.equals(other.id);
         }

@@ -31,6 +31,7 @@ public final class HiddenChildren {
         return after;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut for a shared child
     private static void refuse(@Nullable Node before, @Nullable Node after, NodeType source) {
         if (after == null || after == before || (before != null && after.isSameAs(before))) {
             return;

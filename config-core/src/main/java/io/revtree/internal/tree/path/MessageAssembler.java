@@ -79,6 +79,7 @@ public final class MessageAssembler {
      * @param readHooks null for the stored fields
      * @param of the field that contains the node; null for the root
      */
+    @SuppressWarnings("ReferenceEquality") // any other message from a hook takes memory, even an equal one
     public Message message(Node node, int depth, @Nullable ReadHooks readHooks, @Nullable ChildField of) {
         if (way.size() > ConfigPath.SEGMENTS_MAX) {
             throw new CorruptObjectException("nodes stand within nodes, deeper than any path leads");

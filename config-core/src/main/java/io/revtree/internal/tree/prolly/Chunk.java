@@ -195,6 +195,7 @@ final class Chunk {
      * Returns whether another chunk certainly has the same keys: true for a chunk and what {@link #with} derives from
      * it.
      */
+    @SuppressWarnings("ReferenceEquality") // derived chunks share the object, so no key is compared
     boolean sharesKeys(Chunk other) {
         return heads == other.heads;
     }

@@ -176,6 +176,7 @@ public final class ChunkLoader<V extends LeafValue<V>> {
      *     are skipped
      * @param isObject false for a root that is stored inside its node: then only what is below it may be dropped
      */
+    @SuppressWarnings("ReferenceEquality") // only a shared object was released before
     void releaseToCache(Chunk chunk, @Nullable Chunk inStore, boolean isObject) {
         if (isObject) {
             chunk.setHandle(reader.hold(chunk.id(), chunk, chunks));
@@ -205,6 +206,7 @@ public final class ChunkLoader<V extends LeafValue<V>> {
      * Replaces the target of a new chunk's entry by a cache handle, if the same target turned out to be in the store
      * already.
      */
+    @SuppressWarnings("ReferenceEquality") // a shared target needs no replacement
     void releaseKnown(Chunk chunk, int i, Chunk inStore, int j) {
         Object kept = chunk.slot(i);
         Object known = inStore.slot(j);

@@ -211,6 +211,7 @@ public final class ForwardConversion {
         return converted.hash();
     }
 
+    @SuppressWarnings("ReferenceEquality") // a conversion returns the same array if nothing changes
     private Node withOwnConverted(LazyPath place, Target target, Node node, Consumer<Effect> effects) {
         byte[] own = node.own();
         byte[] converted = converted(place, target, own, true, effects);
@@ -218,6 +219,7 @@ public final class ForwardConversion {
     }
 
     /** @param isOwn whether the message has no children, and gets the canonical form */
+    @SuppressWarnings("ReferenceEquality") // the rewriter returns the same array if nothing changes
     private byte[] converted(LazyPath place, Target target, byte[] message, boolean isOwn, Consumer<Effect> effects) {
         List<Rewriter.Value> met = new ArrayList<>(0);
         byte[] rewritten = target.rewriter.convert(message, met::add);

@@ -70,9 +70,12 @@ final class Likeness {
 
     /** A key that follows a move changes the order of the children. */
     private Stream<ByteString> children(Node node, ChildField field) {
-        Stream<ByteString> digests = field.isContainer()
-                ? LazyStreams.of(node.containerOrEmpty(field).entries(null)).map(child -> of(child.value(), List.of()))
-                : Stream.ofNullable(node.single(field)).map(child -> of(child, List.of()));
+        if (!field.isContainer()) {
+            Node single = node.single(field);
+            return single == null ? Stream.empty() : Stream.of(of(single, List.of()));
+        }
+        Stream<ByteString> digests =
+                LazyStreams.of(node.containerOrEmpty(field).entries(null)).map(child -> of(child.value(), List.of()));
         return field.form() == ChildField.Form.KEYED
                 ? digests.sorted(ByteString.unsignedLexicographicalComparator())
                 : digests;

@@ -75,6 +75,7 @@ public final class MarkedFields {
     }
 
     /** Returns the values in the own fields of a node; none for null. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it; a wrapper would cost an allocation per node
     public List<Value> in(@Nullable Node node) {
         if (node == null || names.isEmpty()) {
             return List.of();

@@ -48,6 +48,7 @@ final class CheckedObjects {
         void writeTo(ByteWriter due);
 
         /** Returns whether the other role is known to write the same. */
+        @SuppressWarnings("ReferenceEquality") // a role is known only to write the same as itself
         default boolean isSame(Role other) {
             return this == other;
         }

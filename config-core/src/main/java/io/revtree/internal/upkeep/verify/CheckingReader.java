@@ -77,7 +77,7 @@ final class CheckingReader {
                 }
             }
         } catch (CorruptObjectException e) {
-            return Map.of();
+            bad.clear();
         }
         return bad;
     }

@@ -439,6 +439,7 @@ public final class PersistentSortedMap<K extends Comparable<K>, V> {
             }
         }
 
+        @SuppressWarnings("ReferenceEquality") // values are compared by identity, since equals can be costly
         private @Nullable K advance() {
             while (true) {
                 Ahead left = mine.peek();

@@ -7,6 +7,7 @@ package io.revtree.internal.util.thread;
 public abstract class SimulationThread extends Thread {
 
     /** Creates a daemon thread. */
+    @SuppressWarnings("this-escape") // setDaemon is final, and calls nothing of a subclass
     protected SimulationThread(Runnable work, String name) {
         super(work, name);
         setDaemon(true);

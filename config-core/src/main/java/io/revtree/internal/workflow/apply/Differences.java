@@ -89,6 +89,7 @@ final class Differences {
         return Difference.newBuilder().addAllSteps(Coverage.encode(way));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same message means that nothing was sealed
     private ByteString own(Node node) {
         Message own = node.message();
         Message sealed = sealer == null ? own : sealer.seen(own, node.type(), null, () -> Coverage.path(way));

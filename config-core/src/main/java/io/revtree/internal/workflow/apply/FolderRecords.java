@@ -63,7 +63,7 @@ final class FolderRecords {
 
     private static final Comparator<Anchored> NEWEST_FIRST = Comparator.comparing(
                     Anchored::anchor, Commits.NEWEST_FIRST)
-            .thenComparing(each -> -each.application.getNumber());
+            .thenComparingLong(each -> -each.application.getNumber());
 
     private final Repository repository;
     private final String name;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Any message as JSON and back, measured by protobuf's own JsonFormat as far as that goes. */
 class JsonCodecPropertiesTest {
 
-    private record Subject(Message prototype, JsonCodec codec, TypeRegistry registry) {
+    record Subject(Message prototype, JsonCodec codec, TypeRegistry registry) {
 
         static Subject of(Message prototype) {
             TypeRegistry.Builder registry = TypeRegistry.newBuilder();

@@ -83,7 +83,7 @@ class KeyShapeTest {
             @ForAll String shelf, @ForAll int slot, @ForAll String otherShelf, @ForAll int otherSlot) {
         Comparator<Card> byParts = Comparator.<Card, byte[]>comparing(
                         card -> utf8(card.getShelf()), Arrays::compareUnsigned)
-                .thenComparing(Card::getSlot);
+                .thenComparingInt(Card::getSlot);
         for (String second : List.of(wellFormed(otherShelf), wellFormed(shelf), wellFormed(shelf) + "\0")) {
             Card left =
                     Card.newBuilder().setShelf(wellFormed(shelf)).setSlot(slot).build();

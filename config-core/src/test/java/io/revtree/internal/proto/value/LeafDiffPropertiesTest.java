@@ -162,7 +162,7 @@ class LeafDiffPropertiesTest {
             }
             JsonArray list = new JsonArray();
             for (int position = 0, size = placed.size() + staying.size(); position < size; position++) {
-                int from = placed.containsKey("" + position) ? -1 : staying.remove(0);
+                int from = placed.containsKey("" + position) ? -1 : staying.removeFirst();
                 list.add(
                         from < 0
                                 ? placed.get("" + position)

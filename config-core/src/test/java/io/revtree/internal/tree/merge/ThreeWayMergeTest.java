@@ -143,7 +143,7 @@ class ThreeWayMergeTest {
         assertMerges(level("1", 1), vendor("1", "v"));
         assertMerges(
                 own(Voltha.newBuilder().setVersion("v"), "version"),
-                own(Voltha.newBuilder().setLogLevelValue(2), "log_level"));
+                own(Voltha.newBuilder().setLogLevel(LogLevel.WARNING), "log_level"));
     }
 
     @Test
@@ -183,7 +183,7 @@ class ThreeWayMergeTest {
 
     @Test
     void aSingleChildSetOnBothSidesIsAConflictUnlessEqual() {
-        HealthStatus dying = HealthStatus.newBuilder().setStateValue(2).build();
+        HealthStatus dying = HealthStatus.newBuilder().setState(HealthStatus.State.DYING).build();
         assertConflicts(put("/health", dying), put("/health", HealthStatus.getDefaultInstance()), "/health ");
         assertThat(merge(put("/health", dying), put("/health", dying)).conflicts())
                 .isEmpty();

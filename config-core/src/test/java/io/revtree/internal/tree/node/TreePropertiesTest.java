@@ -136,44 +136,44 @@ class TreePropertiesTest {
             TreeMap<String, Adapter> adapters = new TreeMap<>();
             model.getAdaptersList().forEach(held -> adapters.put(held.getId(), held));
             Voltha.Builder next = model.toBuilder();
-            switch (random.nextInt(10)) {
+            return switch (random.nextInt(10)) {
                 case 0, 1, 2 -> {
                     adapters.put(id, adapter);
                     next.clearAdapters().addAllAdapters(adapters.values());
-                    return new Step(tree -> tree.put(at, adapter, false), next.build());
+                    yield new Step(tree -> tree.put(at, adapter, false), next.build());
                 }
                 case 3 -> {
                     if (adapters.remove(id) == null) {
-                        return new Step(tree -> tree, model);
+                        yield new Step(tree -> tree, model);
                     }
                     next.clearAdapters().addAllAdapters(adapters.values());
-                    return new Step(tree -> tree.remove(at), next.build());
+                    yield new Step(tree -> tree.remove(at), next.build());
                 }
                 case 4 -> {
                     Voltha own = Voltha.newBuilder()
                             .setInstanceId("" + random.nextInt(5))
                             .build();
                     next.setInstanceId(own.getInstanceId()).clearVersion();
-                    return new Step(tree -> tree.update(ConfigPath.ROOT, own, false), next.build());
+                    yield new Step(tree -> tree.update(ConfigPath.ROOT, own, false), next.build());
                 }
                 case 5 -> {
                     Note note =
                             Note.newBuilder().setText("n" + random.nextInt(3)).build();
-                    return new Step(
+                    yield new Step(
                             tree -> tree.add(path("/notes"), note),
                             next.addNotes(note).build());
                 }
                 case 6 -> {
                     if (model.getNotesCount() == 0) {
-                        return new Step(tree -> tree, model);
+                        yield new Step(tree -> tree, model);
                     }
                     int gone = random.nextInt(model.getNotesCount());
                     next.removeNotes(gone);
-                    return new Step(tree -> tree.remove(path("/notes/" + gone)), next.build());
+                    yield new Step(tree -> tree.remove(path("/notes/" + gone)), next.build());
                 }
                 case 7 -> {
                     Inventory inventory = inventory(random);
-                    return new Step(
+                    yield new Step(
                             tree -> tree.put(path("/inventory"), inventory, false),
                             next.setInventory(inventory).build());
                 }
@@ -184,7 +184,7 @@ class TreePropertiesTest {
                             .addPorts(LogicalPort.newBuilder().setId("p").setDevicePortNo(random.nextInt(3)))
                             .addPorts(LogicalPort.newBuilder().setId("q" + random.nextInt(3)))
                             .build();
-                    return new Step(
+                    yield new Step(
                             tree -> tree.put(path("/logical_devices/ld"), device, false),
                             next.clearLogicalDevices().addLogicalDevices(device).build());
                 }
@@ -192,11 +192,11 @@ class TreePropertiesTest {
                     HealthStatus health = HealthStatus.newBuilder()
                             .setStateValue(random.nextInt(3))
                             .build();
-                    return new Step(
+                    yield new Step(
                             tree -> tree.update(path("/health"), health, false),
                             next.setHealth(health).build());
                 }
-            }
+            };
         }
 
         private static Inventory inventory(Random random) {

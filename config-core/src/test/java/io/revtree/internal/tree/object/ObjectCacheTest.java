@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -123,10 +124,7 @@ class ObjectCacheTest {
         long once = cache.bytes();
         CacheHandle<String> second = cache.putWritten(id(1), "thing", decoder);
 
-        assertThat(cache.get(id(1), decoder))
-                .isNotNull()
-                .extracting(Cached::handle)
-                .isSameAs(first);
+        assertThat(Objects.requireNonNull(cache.get(id(1), decoder)).handle()).isSameAs(first);
         assertThat(cache.follow(second)).isEqualTo("thing");
         assertThat(cache.bytes()).isEqualTo(once);
     }

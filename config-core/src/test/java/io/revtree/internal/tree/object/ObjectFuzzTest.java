@@ -29,6 +29,7 @@ class ObjectFuzzTest {
     }
 
     @FuzzTest
+    @SuppressWarnings("ReferenceEquality") // an uncompressed object is returned as the same array
     void aCompressedObjectGivesAnEnvelopeOfLimitedSize(byte[] stored) {
         byte[] plain;
         try {

@@ -19,6 +19,7 @@ import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.records.RecordIds;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -83,7 +84,7 @@ public final class CallRecorder {
                 begun.add(begin(withoutLostCall(row), timeouts, fetched));
             }
         }
-        return begun;
+        return Collections.unmodifiableList(begun);
     }
 
     private Assignment begin(

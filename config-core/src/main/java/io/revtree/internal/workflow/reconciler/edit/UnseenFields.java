@@ -9,6 +9,7 @@ import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.CallFormat;
 import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -65,6 +66,6 @@ final class UnseenFields {
                     call.path());
         }
         records.callFormat().addUnseenFields(unseen);
-        return unseen;
+        return Collections.unmodifiableSet(unseen);
     }
 }

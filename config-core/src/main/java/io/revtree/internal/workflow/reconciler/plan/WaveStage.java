@@ -12,31 +12,31 @@ public sealed interface WaveStage {
     sealed interface InWave extends WaveStage {}
 
     /** The target is held, unless it has a permit for a retry. */
-    record Waiting(@Override RetryPermit retryPermit) implements WaveStage {}
+    record Waiting(RetryPermit retryPermit) implements WaveStage {}
 
     /** The target may be called. */
     record Admitted() implements InWave {}
 
     /** Its call is running or is to be repeated. */
-    record Called(@Override List<Change> sent) implements InWave {}
+    record Called(List<Change> sent) implements InWave {}
 
     /** Its call has succeeded, and it waits for the soak and the check. */
-    record Applied(@Override List<Change> sent) implements InWave {}
+    record Applied(List<Change> sent) implements InWave {}
 
     /** The same during a <em>health probe</em>: the wave waits for a new request of its agent, which shows that the host is still alive. */
-    record Probing(@Override List<Change> sent) implements InWave {}
+    record Probing(List<Change> sent) implements InWave {}
 
     /** A call is running beside the wave, by a {@link RetryPermit}. */
-    record Retrying(@Override List<Change> sent, @Override RetryPermit retryPermit) implements WaveStage {}
+    record Retrying(List<Change> sent, RetryPermit retryPermit) implements WaveStage {}
 
     /** Such a call has succeeded, so the target is soaked and checked with the next wave. */
-    record Returned(@Override List<Change> sent, @Override RetryPermit retryPermit) implements WaveStage {}
+    record Returned(List<Change> sent, RetryPermit retryPermit) implements WaveStage {}
 
     /** The target needs no wave, as after a revert to its passed input. Its success counts for no other target. */
     record Free() implements WaveStage {}
 
     /** The call of a free target is running. */
-    record FreeCalled(@Override List<Change> sent) implements WaveStage {}
+    record FreeCalled(List<Change> sent) implements WaveStage {}
 
     /** Returns the changes of the call that has no verdict yet; none before that call. */
     default List<Change> sent() {
@@ -54,18 +54,15 @@ public sealed interface WaveStage {
 
     /** Returns this stage with other sent changes, if it has a call. */
     default WaveStage withSent(List<Change> other) {
-        if (this instanceof Called) {
-            return new Called(other);
-        } else if (this instanceof Applied) {
-            return new Applied(other);
-        } else if (this instanceof Probing) {
-            return new Probing(other);
-        } else if (this instanceof Retrying) {
-            return new Retrying(other, retryPermit());
-        } else if (this instanceof Returned) {
-            return new Returned(other, retryPermit());
-        }
-        return this instanceof FreeCalled ? new FreeCalled(other) : this;
+        return switch (this) {
+            case Called _ -> new Called(other);
+            case Applied _ -> new Applied(other);
+            case Probing _ -> new Probing(other);
+            case Retrying _ -> new Retrying(other, retryPermit());
+            case Returned _ -> new Returned(other, retryPermit());
+            case FreeCalled _ -> new FreeCalled(other);
+            case Waiting _, Admitted _, Free _ -> this;
+        };
     }
 
     /** Returns this stage with another permit, if it can have one. */

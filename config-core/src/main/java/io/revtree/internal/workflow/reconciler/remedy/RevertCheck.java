@@ -16,6 +16,7 @@ import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,6 +156,6 @@ final class RevertCheck {
                         || !head.has(node.toString())
                         || !untilHead.changesNode(node.toString())
                         || addedTarget(untilHead, node).isPresent());
-        return edited;
+        return Collections.unmodifiableMap(edited);
     }
 }

@@ -7,6 +7,7 @@ import io.revtree.internal.workflow.reconciler.plan.RolloutState;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
 import io.revtree.status.Rollout;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +48,7 @@ public record HaltedTargets(
         if (!absence.targets().isEmpty()) {
             all.add(of(state, absence, waiting, target -> holds.halt(target) == null));
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     private static HaltedTargets of(

@@ -295,22 +295,20 @@ public final class RolloutSync {
     }
 
     private static CallPermit permit(WaveStage stage) {
-        if (stage instanceof WaveStage.Waiting) {
-            return switch (stage.retryPermit()) {
-                case NONE -> CallPermit.HELD;
-                case NEEDS_SLOT -> CallPermit.RETRY_WITH_SLOT;
-                case UNLIMITED -> CallPermit.RETRY;
-            };
-        } else if (stage instanceof WaveStage.Admitted) {
-            return CallPermit.ADMITTED;
-        } else if (stage instanceof WaveStage.Called) {
-            return CallPermit.CALLED;
-        } else if (stage instanceof WaveStage.Retrying) {
-            return CallPermit.RETRY;
-        } else if (stage instanceof WaveStage.Free || stage instanceof WaveStage.FreeCalled) {
-            return CallPermit.FREE;
-        }
-        return CallPermit.HELD; // its call has succeeded, and a further change waits for the verdict
+        return switch (stage) {
+            case WaveStage.Waiting(var retryPermit) ->
+                switch (retryPermit) {
+                    case NONE -> CallPermit.HELD;
+                    case NEEDS_SLOT -> CallPermit.RETRY_WITH_SLOT;
+                    case UNLIMITED -> CallPermit.RETRY;
+                };
+            case WaveStage.Admitted _ -> CallPermit.ADMITTED;
+            case WaveStage.Called _ -> CallPermit.CALLED;
+            case WaveStage.Retrying _ -> CallPermit.RETRY;
+            case WaveStage.Free _, WaveStage.FreeCalled _ -> CallPermit.FREE;
+            // Its call has succeeded, and a further change waits for the verdict.
+            case WaveStage.Applied _, WaveStage.Probing _, WaveStage.Returned _ -> CallPermit.HELD;
+        };
     }
 
     // Calls

@@ -12,13 +12,13 @@ public sealed interface MoveState {
      * The next call is a removal, even if the tree has another node here. If the moved node has been deleted since, {@code to} is empty, and
      * the removal wipes the device.
      */
-    record Leaving(@Override String to) implements MoveState {}
+    record Leaving(String to) implements MoveState {}
 
     /** The next call brings the device of another path, after the removal there. */
-    record Arriving(@Override String from) implements MoveState {}
+    record Arriving(String from) implements MoveState {}
 
     /** One device leaves, and then another one arrives, as in a swap or a chain of moves. */
-    record Swapping(@Override String to, @Override String from) implements MoveState {}
+    record Swapping(String to, String from) implements MoveState {}
 
     /** Returns whether the next call is a removal, whatever the tree has at the path. */
     default boolean vacates() {

@@ -86,9 +86,8 @@ public final class DeviceClaims {
     }
 
     private Stream<Claim> of(String path) {
-        return Stream.ofNullable(rows.get(TargetKeys.key(path)))
-                .flatMap(row -> row.getClaimsList().stream())
-                .map(Claim::parse);
+        var row = rows.get(TargetKeys.key(path));
+        return row == null ? Stream.empty() : row.getClaimsList().stream().map(Claim::parse);
     }
 
     public List<String> devices(String path, Role role) {

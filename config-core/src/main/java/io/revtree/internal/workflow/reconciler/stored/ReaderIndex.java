@@ -165,7 +165,7 @@ public final class ReaderIndex {
         }
         return Stream.iterate(
                         readAfter(prefix, prefix), Objects::nonNull, last -> readAfter(prefix, last + AFTER_TARGETS))
-                .map(Read::new);
+                .map(text -> new Read(Objects.requireNonNull(text)));
     }
 
     private @Nullable String readAfter(String prefix, String after) {
