@@ -24,17 +24,6 @@ public class BulkCommands extends SideBySide {
     private static final int ROWS = 100_000;
     private static final int RUNS = 3;
 
-    private static final String YAML = """
-            name: %s
-            role: %s
-            vlan: %s
-            mtu: %s
-            enabled: true
-            address: %s
-            bgp:
-              asn: %s
-            """;
-
     private Path folder;
     private int stores;
 
@@ -79,7 +68,16 @@ public class BulkCommands extends SideBySide {
                 "10.0." + (i >> 8 & 255) + "." + (i & 255),
                 64_512 + i
             };
-            String node = YAML.formatted(values);
+            String node = """
+                    name: %s
+                    role: %s
+                    vlan: %s
+                    mtu: %s
+                    enabled: true
+                    address: %s
+                    bgp:
+                      asn: %s
+                    """.formatted(values);
             items.add("- " + node.indent(2).strip());
             rows.add("%s,%s,%s,%s,true,%s,%s".formatted(values));
             if (i < FILES) {

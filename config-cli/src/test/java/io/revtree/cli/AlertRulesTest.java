@@ -136,6 +136,7 @@ class AlertRulesTest {
     /** Uses a tree of its own, so that the other faults do not fail its notifications. */
     @SuppressWarnings("try") // the server only has to run
     private void refuseANotification(Path folder) throws IOException {
+        @SuppressWarnings("InlineFormatString") // the text would bury the list of resources
         String text =
                 "{page: 'https://config.example', receivers: {ops: {url: '%s', format: slack, events: [commit]}}}";
         try (WebhookInbox inbox = new WebhookInbox();

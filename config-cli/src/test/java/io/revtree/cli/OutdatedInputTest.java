@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.cli.CommandLineRun.Result;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,10 +49,10 @@ class OutdatedInputTest {
 
     @Test
     void everyKindOfImportWarns() {
-        for (Path old : List.of(
+        for (Path old : List.<Path>of(
                 revtree.file("old.csv", "name,vlan,role\na,1,"),
                 revtree.file("old.yaml", "[{name: a, vlan: 1}, {name: b, vlan: 1}]"),
-                revtree.file("old/a.yaml", "vlan: 1").getParent())) {
+                Objects.requireNonNull(revtree.file("old/a.yaml", "vlan: 1").getParent()))) {
             String newer = revtree.run("set", "/devs/a", "vlan=2", "role=LEAF", "--author", "ben")
                     .commit();
 

@@ -17,18 +17,6 @@ class RuleOptionsTest {
 
     private static final String RANGE = " [(buf.validate.field).uint32 = {gte: 1, lte: 4094}]";
     private static final String IMPORT = "import \"buf/validate/validate.proto\";";
-    private static final String LAB = """
-            syntax = "proto3";
-            package lab;
-            import "revtree/options.proto";
-            %s
-            message Lab {
-              repeated Port ports = 1 [(revtree.child_node) = {key: "id"}];
-              repeated Profile profiles = 2 [(revtree.child_node) = {key: "id"}];
-            }
-            message Port { string id = 1; uint32 vlan = 2%s; string profile = 3; string address = 4; }
-            message Profile { string id = 1; }
-            """;
 
     @TempDir
     private Path folder;
@@ -41,7 +29,19 @@ class RuleOptionsTest {
     }
 
     private String lab(String imports, String rule) {
-        return revtree.file("lab.proto", LAB.formatted(imports, rule)).toString();
+        String proto = """
+                syntax = "proto3";
+                package lab;
+                import "revtree/options.proto";
+                %s
+                message Lab {
+                  repeated Port ports = 1 [(revtree.child_node) = {key: "id"}];
+                  repeated Profile profiles = 2 [(revtree.child_node) = {key: "id"}];
+                }
+                message Port { string id = 1; uint32 vlan = 2%s; string profile = 3; string address = 4; }
+                message Profile { string id = 1; }
+                """.formatted(imports, rule);
+        return revtree.file("lab.proto", proto).toString();
     }
 
     /** Runs the dry run that the manual shows, compares its output, and returns its notes. */

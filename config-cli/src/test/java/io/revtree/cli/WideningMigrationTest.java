@@ -18,25 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Migrations to wider types, after which an export has the same data; and numbers in secret free JSON. */
 @Tag("ci")
 class WideningMigrationTest {
-    private static final String PROTO = """
-            syntax = "proto3";
-            package net;
-            import "google/protobuf/struct.proto";
-            import "revtree/options.proto";
-            import "revtree/rules.proto";
-            option (revtree.plain_spelling) = true;
-            message Net {
-              option (revtree.deep_merge) = true;
-              repeated Dev d = 1 [(revtree.child_node) = {key: "id"}];
-            }
-            message Dev { string id = 1; %s x = 2 %s; string note = 3; }
-            message Port { optional int64 max_bytes = 1 [json_name = "max-bytes"]; optional bool up = 2; map<int32, Port> sub = 3; Mode mode = 4; }
-            enum Mode { OFF = 0; FAST = 1; }
-            message Ports { Port eth0 = 1; Port eth1 = 2; }
-            message Login { string host = 1; optional int32 port = 2; string pw = 3 [(revtree.secret) = true]; }
-            message Logins { Login db = 1; }
-            message Open { string host = 1 [(revtree.secret) = true]; string pw = 3; }
-            """;
 
     @TempDir
     private Path folder;
@@ -54,8 +35,26 @@ class WideningMigrationTest {
     /** Returns the schema in which x has a type. An exclamation mark makes it secret. */
     private String schema(String type) {
         String full = type.replace("!", "").replaceAll("ListValue|Value|Struct", "google.protobuf.$0");
-        return revtree.file("net.proto", PROTO.formatted(full, type.endsWith("!") ? "[(revtree.secret) = true]" : ""))
-                .toString();
+        String proto = """
+                syntax = "proto3";
+                package net;
+                import "google/protobuf/struct.proto";
+                import "revtree/options.proto";
+                import "revtree/rules.proto";
+                option (revtree.plain_spelling) = true;
+                message Net {
+                  option (revtree.deep_merge) = true;
+                  repeated Dev d = 1 [(revtree.child_node) = {key: "id"}];
+                }
+                message Dev { string id = 1; %s x = 2 %s; string note = 3; }
+                message Port { optional int64 max_bytes = 1 [json_name = "max-bytes"]; optional bool up = 2; map<int32, Port> sub = 3; Mode mode = 4; }
+                enum Mode { OFF = 0; FAST = 1; }
+                message Ports { Port eth0 = 1; Port eth1 = 2; }
+                message Login { string host = 1; optional int32 port = 2; string pw = 3 [(revtree.secret) = true]; }
+                message Logins { Login db = 1; }
+                message Open { string host = 1 [(revtree.secret) = true]; string pw = 3; }
+                """.formatted(full, type.endsWith("!") ? "[(revtree.secret) = true]" : "");
+        return revtree.file("net.proto", proto).toString();
     }
 
     private void load(String type, String value) {

@@ -10,6 +10,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
+import io.revtree.examples.access.LogLevel;
 import io.revtree.examples.access.Network;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.BlameResponse;
@@ -150,7 +151,7 @@ class GrpcHistoryTest {
     @Test
     void aBlameNamesTheCommitThatHasClearedAPart() {
         Adapter.Builder adapter = Adapter.newBuilder().setId("a");
-        adapter.getConfigBuilder().setLogLevelValue(1).addEndpoints("first");
+        adapter.getConfigBuilder().setLogLevel(LogLevel.DEBUG).addEndpoints("first");
         network.root.add("/adapters", adapter.build());
         adapter.getConfigBuilder().clearEndpoints();
         network.root.update("/adapters/a", adapter.build());

@@ -26,7 +26,7 @@ class OutcomesOverHttpTest {
     private final ServedNetwork network =
             new ServedNetwork(ServedNetwork.memory(), this::create, builder -> builder.withoutLogin("anna"));
 
-    private record Write(String method, String url, String body) {}
+    record Write(String method, String url, String body) {}
 
     private ConfigRoot create(KvStore store) {
         ConfigRoot root = ConfigRoot.builder(store)

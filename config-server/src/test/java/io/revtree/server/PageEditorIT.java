@@ -14,12 +14,6 @@ import org.openqa.selenium.Keys;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PageEditorIT {
 
-    private static final String ADAPTER = """
-            id: %s
-            config: {log_level: DEBUG, endpoints: [north, south], retries: 3}
-            vendor_settings: {"@type": x/google.protobuf.Struct, value: {port: 80, name: "80"}}
-            """;
-
     private static final String EDITOR = "yaml-editor textarea";
 
     private final ServedNetwork network = new ServedNetwork();
@@ -39,7 +33,12 @@ class PageEditorIT {
     }
 
     private void add(String id) {
-        network.send("POST", "/v1/tree/adapters", Reply.YAML, ADAPTER.formatted(id));
+        String adapter = """
+                id: %s
+                config: {log_level: DEBUG, endpoints: [north, south], retries: 3}
+                vendor_settings: {"@type": x/google.protobuf.Struct, value: {port: 80, name: "80"}}
+                """.formatted(id);
+        network.send("POST", "/v1/tree/adapters", Reply.YAML, adapter);
     }
 
     private String read(String place) {

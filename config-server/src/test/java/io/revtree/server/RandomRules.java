@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A random policy for one caller, and the test's own, naive account of what it allows. */
-record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections) implements AccessPolicy {
+record RandomRules(List<Grant> ofCaller, List<Protection> protections) implements AccessPolicy {
 
     static final String CALLER = "ann";
 

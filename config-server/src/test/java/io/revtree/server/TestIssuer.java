@@ -389,10 +389,10 @@ public final class TestIssuer implements AutoCloseable {
     }
 
     private Answer grant(Map<String, String> form) {
-        switch (form.getOrDefault("grant_type", "")) {
+        return switch (form.getOrDefault("grant_type", "")) {
             case "authorization_code" -> {
                 Code code = codes.remove(form.get("code"));
-                return code != null
+                yield code != null
                                 && Objects.equals(code.request.get("redirect_uri"), form.get("redirect_uri"))
                                 && challenge(form).equals(code.request.get("code_challenge"))
                         ? tokens(form, code.user, code.request.get("nonce"))
@@ -400,15 +400,11 @@ public final class TestIssuer implements AutoCloseable {
             }
             case "refresh_token" -> {
                 String subject = refreshTokens.remove(form.get("refresh_token"));
-                return subject == null ? error("invalid_grant") : tokens(form, subject, null);
+                yield subject == null ? error("invalid_grant") : tokens(form, subject, null);
             }
-            case "urn:ietf:params:oauth:grant-type:device_code" -> {
-                return pollDevice(form);
-            }
-            default -> {
-                return error("unsupported_grant_type");
-            }
-        }
+            case "urn:ietf:params:oauth:grant-type:device_code" -> pollDevice(form);
+            default -> error("unsupported_grant_type");
+        };
     }
 
     private Answer pollDevice(Map<String, String> form) {

@@ -65,7 +65,7 @@ final class TwinHistories {
                 EstateTree.NODES.stream().filter(node -> !rules.mayRead(node)).toList();
         this.anchor = hidden.stream()
                 .filter(node -> ancestors(node).stream().noneMatch(above -> above.contains(MARKER)))
-                .min(Comparator.comparing(node -> ancestors(node).size()))
+                .min(Comparator.comparingInt(node -> ancestors(node).size()))
                 .orElse(null);
     }
 

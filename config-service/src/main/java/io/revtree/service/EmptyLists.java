@@ -113,18 +113,19 @@ public final class EmptyLists {
 
     /** Returns the parts of a patch that can spell an empty list, each as the JSON of a node. */
     private static Stream<JsonElement> asJson(Patch patch) {
-        if (patch instanceof Patch.Merge merge) {
-            return Stream.of(merge.changes().parse());
-        } else if (patch instanceof Patch.Value one) {
-            JsonSource value = one.value();
-            return Stream.of(nested(one.field().toString(), value == null ? JsonNull.INSTANCE : value.parse()));
-        } else if (patch instanceof Patch.Assigned assigned) {
-            return assigned.assignments().stream()
-                    .map(each -> each.split("=", 2))
-                    .filter(parts -> parts[1].matches("null|\\[\\s*]|\\{\\s*}"))
-                    .map(parts -> nested(parts[0], JsonSource.ofJson(parts[1]).parse()));
-        }
-        return Stream.empty();
+        return switch (patch) {
+            case Patch.Merge merge -> Stream.of(merge.changes().parse());
+            case Patch.Value one -> {
+                JsonSource value = one.value();
+                yield Stream.of(nested(one.field().toString(), value == null ? JsonNull.INSTANCE : value.parse()));
+            }
+            case Patch.Assigned assigned ->
+                assigned.assignments().stream()
+                        .map(each -> each.split("=", 2))
+                        .filter(parts -> parts[1].matches("null|\\[\\s*]|\\{\\s*}"))
+                        .map(parts -> nested(parts[0], JsonSource.ofJson(parts[1]).parse()));
+            case Patch.Fields _, Patch.Leaves _ -> Stream.empty();
+        };
     }
 
     private static JsonObject nested(String field, JsonElement value) {

@@ -8,6 +8,7 @@ import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -88,7 +89,7 @@ public final class Marks {
                 marks.add(mark(child, pattern, pending(reconcilers, status, child, COUNTED_FOR_CHILD_MAX)));
             }
         }
-        return marks;
+        return Collections.unmodifiableList(marks);
     }
 
     private static Page<TargetStatus> pending(

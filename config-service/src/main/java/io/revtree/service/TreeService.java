@@ -29,6 +29,7 @@ import io.revtree.service.value.NodeValues;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -95,7 +96,7 @@ public interface TreeService {
                     .first(max)
                     .changes()
                     .forEach(first::add);
-            return first;
+            return Collections.unmodifiableList(first);
         } catch (PrunedRevisionException | NodeNotFoundException e) {
             return List.of();
         }

@@ -107,6 +107,7 @@ class LibraryPageTest {
     }
 
     @Test
+    @SuppressWarnings("ThreadPriorityCheck") // the loop waits for a condition, and yields only to spare the processor
     void theListenerOfTheGuideKeepsAllDevices() throws Exception {
         Map<NodePath<Device>, Device> cache = new ConcurrentHashMap<>();
         Device first = Device.newBuilder().setId("a/1").build();

@@ -164,8 +164,9 @@ class FaultsIT {
 
     /** Kills the master and restarts it once the replica has replaced it. */
     private static void failOver(List<Server> pair, WriterProcesses writers) {
-        Server master = pair.get(isMaster(pair.get(0)) ? 0 : 1);
-        Server replica = pair.get(master == pair.get(0) ? 1 : 0);
+        boolean isFirstMaster = isMaster(pair.get(0));
+        Server master = pair.get(isFirstMaster ? 0 : 1);
+        Server replica = pair.get(isFirstMaster ? 1 : 0);
         master.kill();
         Eventually.holds("the replica is the master", () -> isMaster(replica));
         master.start();

@@ -61,6 +61,7 @@ class FaultResponses {
      * Answers with the first exception of Revtree among a thrown one and its causes. An exception of the application is thrown
      * again, and Spring goes on as if this class did not exist.
      */
+    @SuppressWarnings("ReferenceEquality") // the fault is the thrown exception itself, or one of its causes
     private ResponseEntity<ProblemDetail> reply(RuntimeException fault, Exception thrown, WebRequest request)
             throws Exception {
         if (thrown != fault && CARRIERS.stream().noneMatch(carrier -> carrier.isInstance(thrown))) {

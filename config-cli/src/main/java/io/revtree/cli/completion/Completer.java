@@ -63,6 +63,7 @@ final class Completer {
      *
      * @param words the words after the name of the program, up to the cursor
      */
+    @SuppressWarnings("ReferenceEquality") // the top command is one object
     List<Candidate> complete(List<String> words) {
         CommandSpec command = all;
         OptionSpec open = null; // the option whose value is next

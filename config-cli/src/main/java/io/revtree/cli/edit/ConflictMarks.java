@@ -46,7 +46,7 @@ final class ConflictMarks {
             }
             hunks.add(hunk);
         }
-        hunks.sort(Comparator.comparing(Hunk::begin));
+        hunks.sort(Comparator.comparingInt(Hunk::begin));
         // Where many lines are alike, changes can seem to be at other places than they are. One hunk is always right.
         Hunk all = hunk(new TreeSet<>(places), text, version);
         if (!replace(text, hunks, Hunk::other).equals(replace(text, List.of(all), Hunk::other))) {

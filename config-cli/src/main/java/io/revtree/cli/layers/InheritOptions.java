@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -128,7 +129,7 @@ public final class InheritOptions {
         List<Descriptor> all = new TypeFamilies(schema).nodeTypes();
         ChildPaths paths = new ChildPaths(schema);
         List<Descriptor> found = name.startsWith("/")
-                ? Stream.ofNullable(paths.find(paths.nameOf(name.replace("*", "0"))))
+                ? Optional.ofNullable(paths.find(paths.nameOf(name.replace("*", "0")))).stream()
                         .map(PathDeclaration::type)
                         .toList()
                 : all.stream()

@@ -33,6 +33,7 @@ import io.revtree.service.value.SourceMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,7 +145,7 @@ final class DirectoryInput implements ImportInput {
         Map<Path, String> containers = new LinkedHashMap<>();
         subdirectories.forEach(
                 each -> containers.put(each, "/" + fields.rootField(String.valueOf(each.getFileName()))));
-        return containers;
+        return Collections.unmodifiableMap(containers);
     }
 
     /** Reads a file as a child of a container, and keeps its source for {@link #locate}. */

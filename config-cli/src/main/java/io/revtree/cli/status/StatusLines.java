@@ -178,8 +178,10 @@ record StatusLines(
     }
 
     static List<String> linesOf(@Nullable String error) {
-        return Stream.ofNullable(error)
-                .flatMap(String::lines)
+        if (error == null) {
+            return List.of();
+        }
+        return error.lines()
                 .map(line -> Text.plain(line).stripTrailing())
                 .filter(line -> !line.isEmpty())
                 .toList();

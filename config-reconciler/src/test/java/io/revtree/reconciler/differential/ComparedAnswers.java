@@ -60,33 +60,33 @@ final class ComparedAnswers {
     }
 
     static @Nullable Object of(@Nullable Object answer) {
-        if (answer instanceof List<?> list) {
-            return list.stream()
-                    .filter(ComparedAnswers::isCompared)
-                    .map(ComparedAnswers::of)
-                    .toList();
-        } else if (answer instanceof String text) {
-            return HALT.matcher(text).matches()
-                    ? "a halt"
-                    : REFUSED_PASS.matcher(WAIT.matcher(text).replaceAll("$1")).replaceAll("…");
-        } else if (answer instanceof Header header) {
-            List<String> raised = header.getRaisedList().stream()
-                    .filter(ComparedAnswers::isCompared)
-                    .toList();
-            return header.toBuilder().clearRaised().addAllRaised(raised).build();
-        } else if (answer instanceof Pending row) {
-            Pending.Builder withoutNote = row.toBuilder();
-            Pending.getDescriptor().getFields().stream()
-                    .filter(field -> field.getName().startsWith("note"))
-                    .forEach(withoutNote::clearField);
-            return withoutNote.build();
-        } else if (answer instanceof Alarm alarm) {
-            return alarm.toBuilder().clearTime().clearPrevious().build();
-        }
-        return answer instanceof Record record
-                        && record.getClass().getPackageName().equals("io.revtree.status")
-                ? members(record)
-                : answer;
+        return switch (answer) {
+            case List<?> list ->
+                list.stream()
+                        .filter(ComparedAnswers::isCompared)
+                        .map(ComparedAnswers::of)
+                        .toList();
+            case String text ->
+                HALT.matcher(text).matches()
+                        ? "a halt"
+                        : REFUSED_PASS.matcher(WAIT.matcher(text).replaceAll("$1")).replaceAll("…");
+            case Header header -> {
+                List<String> raised = header.getRaisedList().stream()
+                        .filter(ComparedAnswers::isCompared)
+                        .toList();
+                yield header.toBuilder().clearRaised().addAllRaised(raised).build();
+            }
+            case Pending row -> {
+                Pending.Builder withoutNote = row.toBuilder();
+                Pending.getDescriptor().getFields().stream()
+                        .filter(field -> field.getName().startsWith("note"))
+                        .forEach(withoutNote::clearField);
+                yield withoutNote.build();
+            }
+            case Alarm alarm -> alarm.toBuilder().clearTime().clearPrevious().build();
+            case Record record when record.getClass().getPackageName().equals("io.revtree.status") -> members(record);
+            case null, default -> answer;
+        };
     }
 
     /** The conditions in the header show that each halt has had an alarm. */

@@ -51,12 +51,11 @@ final class ScriptedDevices {
 
     Harm apply(String path, String input) {
         Harm harm = Harm.of(input);
-        if (harm == Harm.SICKENS) {
-            sick.add(path);
-        } else if (harm == Harm.CUTS_OFF) {
-            off.add(path);
-        } else if (harm == Harm.NONE) {
-            sick.remove(path);
+        switch (harm) {
+            case SICKENS -> sick.add(path);
+            case CUTS_OFF -> off.add(path);
+            case NONE -> sick.remove(path);
+            case REFUSED, FAILS -> {}
         }
         return harm;
     }

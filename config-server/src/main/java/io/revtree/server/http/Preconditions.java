@@ -5,6 +5,7 @@ import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RequestException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ public record Preconditions(@Nullable List<String> match, boolean onlyCreates) {
             }
             tags.add(ContentTag.bare(text));
         }
-        return tags;
+        return Collections.unmodifiableList(tags);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.revtree.service.access.Who;
 import io.revtree.service.yaml.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -154,7 +155,7 @@ public final class RulesReader {
             }
             drive.put(name, Value.each(targets.atLeastOne("name its targets, as in " + DRIVE), check));
         });
-        return drive;
+        return Collections.unmodifiableMap(drive);
     }
 
     private static String reconciler(String name) {

@@ -204,6 +204,6 @@ final class TreeRead {
                                 : state.keys(
                                         container.toString(),
                                         new PageRequest(page.last(), request.limit(), request.beginning())))
-                .flatMap(page -> page.items().stream());
+                .flatMap(page -> Objects.requireNonNull(page).items().stream());
     }
 }

@@ -103,6 +103,7 @@ public final class Access {
         return policy == null ? List.of() : new RequiredApprovers(this, policy).warnings();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object needs no new binding, and a comparison of rules is slow
     private @Nullable BoundPolicy policy() {
         if (policies == null) {
             return null;

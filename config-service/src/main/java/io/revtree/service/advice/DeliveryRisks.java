@@ -13,6 +13,7 @@ import io.revtree.status.Rollouts;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -74,7 +75,7 @@ final class DeliveryRisks {
             return Stream.empty();
         }
         String text = name + ": this commit is held at " + Text.count(held, "target", "targets");
-        return Stream.of(Stream.ofNullable(reconcilers.status(name).rollouts())
+        return Stream.of(Optional.ofNullable(reconcilers.status(name).rollouts()).stream()
                 .flatMap(rollouts -> rollouts.halts().stream())
                 .filter(halt -> halt.heldCommits().stream()
                         .anyMatch(each -> each.commit().equals(commit.id())))

@@ -22,6 +22,7 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.value.NodeValues;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +104,7 @@ record HiddenValues(TreeState state, boolean appends) {
 
     /** Returns the values that a node gets from the layers before one, or for null from all. */
     private Stream<Heritage.Offered> offered(String heir, @Nullable String layer) {
-        return Stream.ofNullable(LayerLookup.heritage(state, heir))
+        return Optional.ofNullable(LayerLookup.heritage(state, heir)).stream()
                 .flatMap(heritage -> heritage.values().stream()
                         .filter(value -> layer == null
                                 || (!value.isOverridden()
@@ -113,7 +114,7 @@ record HiddenValues(TreeState state, boolean appends) {
 
     /** The first heirs of a layer stand for all. */
     private Stream<Heritage.Offered> offeredToHeirs(String layer) {
-        return Stream.ofNullable(LayerLookup.canOverride(state, layer) ? state.heirs(layer) : null)
+        return Optional.ofNullable(LayerLookup.canOverride(state, layer) ? state.heirs(layer) : null).stream()
                 .flatMap(heirs -> heirs.all().paths().stream())
                 .flatMap(heir -> offered(heir, layer))
                 .distinct();

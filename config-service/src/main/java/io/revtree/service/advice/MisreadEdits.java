@@ -47,7 +47,7 @@ final class MisreadEdits {
             return Stream.empty();
         }
         String pattern = write.intent().edits().get(0).path();
-        return Stream.ofNullable(ValueFilter.noteOnInheritable(where, pattern, schema))
-                .map(text -> AdviceCode.IGNORES_INHERITED.at(pattern, text));
+        String note = ValueFilter.noteOnInheritable(where, pattern, schema);
+        return note == null ? Stream.empty() : Stream.of(AdviceCode.IGNORES_INHERITED.at(pattern, note));
     }
 }

@@ -17,6 +17,7 @@ import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -197,7 +198,7 @@ final class Reversals {
                     && earlier.stream().anyMatch(each -> each.field().equals(value.field()))) {
                 since.add(commit);
                 if (isReversed) {
-                    return since;
+                    return Collections.unmodifiableList(since);
                 }
             }
         }

@@ -58,13 +58,12 @@ final class UnmarkedSecrets {
     }
 
     private static List<Message> nodes(Edit edit) {
-        if (edit instanceof Edit.Put put) {
-            return List.of(put.value());
-        } else if (edit instanceof Edit.Add add) {
-            return List.of(add.value());
-        } else if (edit instanceof Edit.Update update && update.patch() instanceof Patch.Fields fields) {
-            return List.of(fields.values());
-        }
-        return edit instanceof Edit.PutChildren all ? all.children() : List.of();
+        return switch (edit) {
+            case Edit.Put put -> List.of(put.value());
+            case Edit.Add add -> List.of(add.value());
+            case Edit.Update(_, Patch.Fields fields) -> List.of(fields.values());
+            case Edit.PutChildren all -> all.children();
+            case Edit.Update _, Edit.Move _, Edit.Remove _ -> List.of();
+        };
     }
 }

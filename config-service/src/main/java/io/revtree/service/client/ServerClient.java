@@ -33,6 +33,7 @@ import io.revtree.store.StoreException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -171,7 +172,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
                             }
                         });
             }
-            return first;
+            return Collections.unmodifiableList(first);
         } catch (PrunedRevisionException | NodeNotFoundException e) {
             return List.of();
         }

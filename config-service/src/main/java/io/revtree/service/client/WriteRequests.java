@@ -170,42 +170,39 @@ record WriteRequests(JsonCodec codec) {
     }
 
     private void edit(JsonWriter out, Edit edit) throws IOException {
-        if (edit instanceof Edit.Put put) {
-            op(out, "put", put.value()).name("depth").value(put.isWhole() ? "all" : "0");
-        } else if (edit instanceof Edit.Add add) {
-            op(out, "add", add.value()).name("needs_key").value(add.needsKey());
-        } else if (edit instanceof Edit.PutChildren put) {
-            out.name("op").value("replace").name("value").beginArray();
-            for (Message child : put.children()) {
-                out.jsonValue(codec.line(child));
+        switch (edit) {
+            case Edit.Put put -> op(out, "put", put.value()).name("depth").value(put.isWhole() ? "all" : "0");
+            case Edit.Add add -> op(out, "add", add.value()).name("needs_key").value(add.needsKey());
+            case Edit.PutChildren put -> {
+                out.name("op").value("replace").name("value").beginArray();
+                for (Message child : put.children()) {
+                    out.jsonValue(codec.line(child));
+                }
+                out.endArray();
             }
-            out.endArray();
-        } else if (edit instanceof Edit.Update update) {
-            patch(out, update.patch());
-        } else if (edit instanceof Edit.Move move) {
-            out.name("op").value("move").name("to").value(move.newPath());
-        } else {
-            out.name("op").value("remove");
+            case Edit.Update update -> patch(out, update.patch());
+            case Edit.Move move -> out.name("op").value("move").name("to").value(move.newPath());
+            case Edit.Remove _ -> out.name("op").value("remove");
         }
     }
 
     private void patch(JsonWriter out, Patch patch) throws IOException {
-        if (patch instanceof Patch.Merge merge) {
-            out.name("op")
-                    .value("patch")
-                    .name("value")
-                    .jsonValue(merge.changes().parse().toString());
-        } else if (patch instanceof Patch.Fields fields) {
-            TreeJson.texts(op(out, "set", fields.values()), "fields", fields.names());
-        } else if (patch instanceof Patch.Leaves leaves) {
-            TreeJson.texts(op(out, "update", leaves.values()), "fields", leaves.mask());
-        } else if (patch instanceof Patch.Assigned assigned) {
-            TreeJson.texts(out.name("op").value("assign"), "value", assigned.assignments());
-        } else if (patch instanceof Patch.Value one) {
-            JsonSource value = one.value();
-            out.name("field").value(one.field().toString()).name("op").value(value == null ? "remove" : "put");
-            if (value != null) {
-                out.name("value").jsonValue(value.parse().toString());
+        switch (patch) {
+            case Patch.Merge merge ->
+                out.name("op")
+                        .value("patch")
+                        .name("value")
+                        .jsonValue(merge.changes().parse().toString());
+            case Patch.Fields fields -> TreeJson.texts(op(out, "set", fields.values()), "fields", fields.names());
+            case Patch.Leaves leaves -> TreeJson.texts(op(out, "update", leaves.values()), "fields", leaves.mask());
+            case Patch.Assigned assigned ->
+                TreeJson.texts(out.name("op").value("assign"), "value", assigned.assignments());
+            case Patch.Value one -> {
+                JsonSource value = one.value();
+                out.name("field").value(one.field().toString()).name("op").value(value == null ? "remove" : "put");
+                if (value != null) {
+                    out.name("value").jsonValue(value.parse().toString());
+                }
             }
         }
     }

@@ -40,20 +40,23 @@ public record NamedPaths(ReadFilter filter, ConfigSnapshot state, Function<Descr
 
     private void check(Edit edit) {
         filter.require(state, edit.path());
-        if (edit instanceof Edit.PutChildren put) {
-            put.children().forEach(child -> checkContent(put.path(), child));
-        } else if (edit instanceof Edit.Add add) {
-            checkContent(add.path(), add.value());
-            checkNewChild(add);
-        } else if (edit instanceof Edit.Put put && put.isWhole()) {
-            checkContent(put.path(), put.value());
-        } else {
-            filter.requireFields(state, edit.path());
-            if (edit instanceof Edit.Put put) {
+        switch (edit) {
+            case Edit.PutChildren put -> put.children().forEach(child -> checkContent(put.path(), child));
+            case Edit.Add add -> {
+                checkContent(add.path(), add.value());
+                checkNewChild(add);
+            }
+            case Edit.Put put -> {
+                if (!put.isWhole()) {
+                    filter.requireFields(state, put.path());
+                }
                 checkContent(put.path(), put.value());
-            } else if (edit instanceof Edit.Move move) {
+            }
+            case Edit.Move move -> {
+                filter.requireFields(state, move.path());
                 filter.requireFields(state, move.newPath());
             }
+            case Edit.Update _, Edit.Remove _ -> filter.requireFields(state, edit.path());
         }
     }
 

@@ -315,9 +315,8 @@ public final class FolderExport {
     /**
      * Refuses files whose plan has changes, conflicts or removals. Any other difference from the tree is drift, which an export is meant to take.
      *
-     * @param first the beginning of the remedy
+     * @param isMigrated whether the schema was migrated. An apply may then demand an export first, so the remedy must not be to apply
      */
-    /** After a migration, an apply may demand an export first, so the remedy must not be to apply. */
     private void refuseEdits(FolderFiles files, boolean isMigrated) {
         FolderOutcome plan;
         try {

@@ -7,6 +7,7 @@ import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.folder.TopNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +56,7 @@ final class SplitPatterns {
                 patterns.add(older.equals(canonical) ? pattern : older.toString());
             }
         }
-        return patterns;
+        return Collections.unmodifiableList(patterns);
     }
 
     /** Returns a path of one schema in the names of another one, by the numbers of its fields; null if that lacks one of them. */

@@ -37,7 +37,8 @@ public final class InputJson {
     }
 
     private static Stream<JsonPart> items(JsonPart input, String name) {
-        return Stream.ofNullable(input.member(name)).flatMap(list -> list.items().stream());
+        JsonPart list = input.member(name);
+        return list == null ? Stream.empty() : list.items().stream();
     }
 
     /** Other codes are refused, since an approver takes those for the server's own findings. */

@@ -80,7 +80,7 @@ public final class HttpsProxy {
         if (proxy.getUserInfo() != null) {
             String[] login = proxy.getUserInfo().split(":", 2);
             connection.setAuthenticator(new Authenticator() {
-                /** The JDK would repeat a wrong password until the account is locked. */
+                // The JDK would repeat a wrong password until the account is locked.
                 private boolean wasAsked;
 
                 @Override

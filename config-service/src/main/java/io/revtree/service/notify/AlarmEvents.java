@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +91,7 @@ record AlarmEvents(ConfigRoot root, EventRecords records, EventKind kind, Suppli
     /** Returns the halt of an alarm; null if it has ended, since its remedy would then revert commits for nothing. */
     private @Nullable RolloutHalt lasting(String name, Alarm alarm) {
         try {
-            return Stream.ofNullable(reconcilers.get().status(name).rollouts())
+            return Optional.ofNullable(reconcilers.get().status(name).rollouts()).stream()
                     .flatMap(rollouts -> rollouts.halts().stream())
                     .filter(halt -> EventRecords.isOf(halt, alarm))
                     .findFirst()

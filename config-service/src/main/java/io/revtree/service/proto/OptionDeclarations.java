@@ -115,7 +115,7 @@ final class OptionDeclarations {
                 .min(Comparator.comparing(
                                 (String name) -> !file(name).getDependencyList().contains(StoredFiles.DESCRIPTOR_PROTO))
                         .thenComparing(option.users::contains)
-                        .thenComparing(written::indexOf))
+                        .thenComparingInt(written::indexOf))
                 .orElse(user);
     }
 

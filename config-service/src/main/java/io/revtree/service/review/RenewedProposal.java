@@ -171,6 +171,7 @@ public final class RenewedProposal {
         JsonObject before = json(change.before() == null ? null : base.get(path, 0), base);
         JsonObject after = json(node, proposed);
         NodeReader reader = readerFor(node);
+        @SuppressWarnings("ReferenceEquality") // the same reader would read the same node
         JsonObject plain = reader == proposed ? after : json(reader.get(path, 0), proposed);
         JsonObject now = json(exists ? target.get(path, 0) : null, target);
         Set<String> names = new TreeSet<>(before.keySet());

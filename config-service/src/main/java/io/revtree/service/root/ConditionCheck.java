@@ -36,19 +36,21 @@ final class ConditionCheck {
     }
 
     void require(Condition condition) {
-        if (condition instanceof Condition.Unchanged unchanged) {
-            transaction.require(head.canonicalPath(unchanged.path()).toString());
-        } else if (condition instanceof Condition.Absent absent) {
-            if (transaction.exists(absent.path())) {
-                throw RequestException.conditionFailed(absent.path() + " exists already");
+        switch (condition) {
+            case Condition.Unchanged(String path) ->
+                transaction.require(head.canonicalPath(path).toString());
+            case Condition.Absent(String path) -> {
+                if (transaction.exists(path)) {
+                    throw RequestException.conditionFailed(path + " exists already");
+                }
+                transaction.require(path);
             }
-            transaction.require(absent.path());
-        } else if (condition instanceof Condition.Present present) {
-            if (!transaction.exists(present.path())) {
-                throw RequestException.conditionFailed(present.path() + " does not exist any more");
+            case Condition.Present(String path) -> {
+                if (!transaction.exists(path)) {
+                    throw RequestException.conditionFailed(path + " does not exist any more");
+                }
             }
-        } else {
-            requireTag((Condition.Tagged) condition);
+            case Condition.Tagged tagged -> requireTag(tagged);
         }
     }
 

@@ -136,6 +136,7 @@ final class Deciding {
     }
 
     /** Returns whether two nodes are equal. A tree keeps its parsed nodes, so the many conflicts of one need no encoding. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut that saves the encoding
     private static boolean isSame(@Nullable Message one, @Nullable Message other) {
         return one == other
                 || (one != null && other != null && one.toByteString().equals(other.toByteString()));

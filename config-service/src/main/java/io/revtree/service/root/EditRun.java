@@ -92,22 +92,20 @@ final class EditRun implements Consumer<ConfigTransaction> {
     }
 
     private void apply(Edit edit, ConfigTransaction transaction, PositionGuard guard) {
-        if (edit instanceof Edit.Put put) {
-            if (put.isWhole() || !transaction.exists(put.path())) {
-                transaction.put(put.path(), put.value());
-            } else {
-                transaction.update(put.path(), put.value());
+        switch (edit) {
+            case Edit.Put put -> {
+                if (put.isWhole() || !transaction.exists(put.path())) {
+                    transaction.put(put.path(), put.value());
+                } else {
+                    transaction.update(put.path(), put.value());
+                }
             }
-        } else if (edit instanceof Edit.PutChildren put) {
-            putChildren(put.path(), put.children(), transaction);
-        } else if (edit instanceof Edit.Add add) {
-            add(add, transaction);
-        } else if (edit instanceof Edit.Update update) {
-            new Patching(transaction, update, schemaOf, codec, guard).apply(() -> transaction.get(update.path()));
-        } else if (edit instanceof Edit.Move move) {
-            transaction.move(move.path(), move.newPath());
-        } else {
-            transaction.remove(edit.path());
+            case Edit.PutChildren put -> putChildren(put.path(), put.children(), transaction);
+            case Edit.Add add -> add(add, transaction);
+            case Edit.Update update ->
+                new Patching(transaction, update, schemaOf, codec, guard).apply(() -> transaction.get(update.path()));
+            case Edit.Move move -> transaction.move(move.path(), move.newPath());
+            case Edit.Remove remove -> transaction.remove(remove.path());
         }
     }
 

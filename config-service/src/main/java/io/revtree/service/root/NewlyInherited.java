@@ -5,6 +5,7 @@ import io.revtree.internal.bridge.Heritage;
 import io.revtree.service.TreeState;
 import io.revtree.service.advice.LayerLookup;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ record NewlyInherited(TreeState before, TreeState after) {
     }
 
     private static Stream<Heritage.Offered> inherited(TreeState state, String heir) {
-        return Stream.ofNullable(LayerLookup.heritage(state, heir))
+        return Optional.ofNullable(LayerLookup.heritage(state, heir)).stream()
                 .flatMap(heritage -> heritage.values().stream())
                 .filter(value -> !value.isOverridden());
     }

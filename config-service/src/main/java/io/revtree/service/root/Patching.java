@@ -64,21 +64,22 @@ final class Patching {
      * @param present returns the node. Many edits are faster if that needs no read of the transaction between them
      */
     void apply(Supplier<Message> present) {
-        Patch patch = edit.patch();
-        if (patch instanceof Patch.Merge merge) {
-            written = merged(present.get(), merge.changes());
-            transaction.update(path, written);
-        } else if (patch instanceof Patch.Fields fields) {
-            update(MaskedValues.of(fields.values(), fields.names()));
-            setUnknown(fields.values().getUnknownFields());
-        } else if (patch instanceof Patch.Leaves leaves) {
-            setLeaves(leaves);
-        } else if (patch instanceof Patch.Value value) {
-            NestedValue node = valuesOf(present.get());
-            guard(List.of(value.field()), node);
-            update(NodeValues.with(node, value.field(), value.value()));
-        } else {
-            assign(present.get(), ((Patch.Assigned) patch).assignments());
+        switch (edit.patch()) {
+            case Patch.Merge merge -> {
+                written = merged(present.get(), merge.changes());
+                transaction.update(path, written);
+            }
+            case Patch.Fields fields -> {
+                update(MaskedValues.of(fields.values(), fields.names()));
+                setUnknown(fields.values().getUnknownFields());
+            }
+            case Patch.Leaves leaves -> setLeaves(leaves);
+            case Patch.Value value -> {
+                NestedValue node = valuesOf(present.get());
+                guard(List.of(value.field()), node);
+                update(NodeValues.with(node, value.field(), value.value()));
+            }
+            case Patch.Assigned assigned -> assign(present.get(), assigned.assignments());
         }
     }
 

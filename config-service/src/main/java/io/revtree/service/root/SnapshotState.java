@@ -38,6 +38,7 @@ import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,7 @@ class SnapshotState implements TreeState {
                 children.add(new ChildSummary(field.getName(), field.isRepeated(), count));
             }
         }
-        return children;
+        return Collections.unmodifiableList(children);
     }
 
     static boolean isPlace(ConfigSnapshot snapshot, String path) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.NonStringLiterals;
 import io.revtree.internal.proto.json.UntypedScalar;
 import java.math.BigInteger;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -170,6 +171,6 @@ public enum ValueTrait {
                 traits.add(beyond);
             }
         });
-        return traits;
+        return Collections.unmodifiableSet(traits);
     }
 }

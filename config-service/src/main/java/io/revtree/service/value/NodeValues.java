@@ -13,6 +13,7 @@ import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,7 @@ public final class NodeValues {
             }
             fields.add(0, field);
         }
-        return fields;
+        return Collections.unmodifiableList(fields);
     }
 
     /** Refuses a field that the schema does not have, which an update keeps as it is stored. */

@@ -9,30 +9,6 @@ final class NginxConfig {
     /** The URL path at which a server tells the id of its configuration. */
     static final String ID_PATH = "/.config-id";
 
-    private static final String TEMPLATE = """
-            pid nginx.pid;
-            error_log error.log;
-            worker_shutdown_timeout 2s;
-            events {}
-            http {
-                access_log off;
-                client_body_temp_path temp;
-                fastcgi_temp_path temp;
-                proxy_temp_path temp;
-                scgi_temp_path temp;
-                uwsgi_temp_path temp;
-                server {
-                    listen 127.0.0.1:%s;
-                    location = %s { return 200 %s; }
-                    location / {
-                        expires %s;
-                        %s
-                        return 200 %s;
-                    }
-                }
-            }
-            """;
-
     private NginxConfig() {}
 
     static String of(Server server, Profile profile, String id) {
@@ -41,7 +17,29 @@ final class NginxConfig {
                 .sorted(Map.Entry.comparingByKey())
                 .map(header -> "add_header " + quoted(header.getKey()) + " " + quoted(header.getValue()) + ";")
                 .collect(Collectors.joining(" "));
-        return TEMPLATE.formatted(server.getPort(), ID_PATH, id, expires, headers, quoted(server.getText() + "\n"));
+        return """
+                pid nginx.pid;
+                error_log error.log;
+                worker_shutdown_timeout 2s;
+                events {}
+                http {
+                    access_log off;
+                    client_body_temp_path temp;
+                    fastcgi_temp_path temp;
+                    proxy_temp_path temp;
+                    scgi_temp_path temp;
+                    uwsgi_temp_path temp;
+                    server {
+                        listen 127.0.0.1:%s;
+                        location = %s { return 200 %s; }
+                        location / {
+                            expires %s;
+                            %s
+                            return 200 %s;
+                        }
+                    }
+                }
+                """.formatted(server.getPort(), ID_PATH, id, expires, headers, quoted(server.getText() + "\n"));
     }
 
     /** Returns the host and the port at which a configuration listens. */

@@ -68,24 +68,21 @@ class TutorialIT {
         List<Step> steps = TutorialPage.read(PAGE);
         assertThat(steps).containsSubsequence(new OpenLoginLink(), new PressCtrlC());
         for (Step step : steps) {
-            if (step instanceof UseTerminal use) {
-                terminalName = use.name();
-                if (!terminals.containsKey(terminalName)) {
-                    terminals.put(terminalName, new Terminal(emptyFolder, environment));
+            switch (step) {
+                case UseTerminal use -> {
+                    terminalName = use.name();
+                    if (!terminals.containsKey(terminalName)) {
+                        terminals.put(terminalName, new Terminal(emptyFolder, environment));
+                    }
                 }
-            } else if (step instanceof SaveFile file) {
-                Path folder = Path.of(terminal().run("pwd").output().strip());
-                Files.writeString(folder.resolve(file.name()), file.content());
-            } else if (step instanceof RunCommand run && run.command().equals("revtree serve")) {
-                startServer(run);
-            } else if (step instanceof RunCommand run) {
-                runCommand(run, installation.home());
-            } else if (step instanceof OpenLoginLink) {
-                LoginLink.open(loginLink, "/v1/caller", "\"name\": \"anna\"");
-            } else if (step instanceof PressCtrlC) {
-                terminal().stopCommand();
-            } else {
-                throw new AssertionError("unknown step: " + step);
+                case SaveFile file -> {
+                    Path folder = Path.of(terminal().run("pwd").output().strip());
+                    Files.writeString(folder.resolve(file.name()), file.content());
+                }
+                case RunCommand run when run.command().equals("revtree serve") -> startServer(run);
+                case RunCommand run -> runCommand(run, installation.home());
+                case OpenLoginLink _ -> LoginLink.open(loginLink, "/v1/caller", "\"name\": \"anna\"");
+                case PressCtrlC _ -> terminal().stopCommand();
             }
         }
     }

@@ -89,6 +89,7 @@ class ClusterIT extends RedisServerTestBase {
         String tag = tag(store);
         Server from =
                 nodes().stream().filter(node -> keys(node, tag) > 0).findFirst().orElseThrow();
+        @SuppressWarnings("ReferenceEquality") // each node is one object
         Server to = nodes().stream().filter(node -> node != from).findFirst().orElseThrow();
         try (Jedis source = raw(from);
                 Jedis target = raw(to)) {
@@ -150,6 +151,7 @@ class ClusterIT extends RedisServerTestBase {
         String tag = tag(store);
         Server own =
                 nodes().stream().filter(node -> keys(node, tag) > 0).findFirst().orElseThrow();
+        @SuppressWarnings("ReferenceEquality") // each node is one object
         Server other = nodes().stream().filter(node -> node != own).findFirst().orElseThrow();
         other.kill();
         try {
