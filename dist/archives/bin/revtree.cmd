@@ -14,5 +14,5 @@ if not defined REVTREE_PROTOC set "REVTREE_PROTOC=%~dp0..\lib\protoc.exe"
 rem java.exe would change arguments: it knows only the ANSI code page, and expands wildcards. A variable arrives whole.
 rem Quotes around the assignment would turn the quoted parts of the arguments into unquoted ones.
 set revtree_arguments=%*
-"%revtree_java%" -XX:-UsePerfData -Drevtree.argumentsVariable=revtree_arguments %REVTREE_JAVA_OPTS% -jar "%~dp0..\lib\revtree.jar"
+"%revtree_java%" -XX:-UsePerfData -Dsun.misc.unsafe.memory.access=allow -Drevtree.argumentsVariable=revtree_arguments %REVTREE_JAVA_OPTS% -jar "%~dp0..\lib\revtree.jar"
 exit /b %ERRORLEVEL%

@@ -37,8 +37,8 @@ make_archive() {
         rm -rf "$work"
 }
 
-# No performance files stay in /tmp.
-options=-XX:-UsePerfData
+# No performance files stay in /tmp. The JVM would warn that Cassandra's driver uses sun.misc.Unsafe.
+options='-XX:-UsePerfData -Dsun.misc.unsafe.memory.access=allow'
 
 # The serial collector starts fastest. A server gets G1, whose pauses are the shortest, also on a small machine, where the JVM would
 # choose the serial one; so does a reconciler, which loses its lease in a long pause. With less inlining, a busy server on few

@@ -21,9 +21,9 @@ final class RunnableJar {
     private static final Path ARCHIVE =
             Path.of("target", "tests-" + ProcessHandle.current().pid() + ".jsa").toAbsolutePath();
 
-    /** JVM options for a quick start, as in the {@code revtree} script. */
-    private static final List<String> OPTIONS =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:cds*=off");
+    /** JVM options for a quick and quiet start, as in the {@code revtree} script. */
+    private static final List<String> OPTIONS = List.of(
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:cds*=off", "-Dsun.misc.unsafe.memory.access=allow");
 
     /** The command in a shell. */
     static final String REVTREE =

@@ -11,6 +11,9 @@ import io.revtree.store.StoreOption;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,6 +206,18 @@ class StartScriptIT {
                         "none",
                         "REVTREE_CLASSPATH",
                         classPath));
+    }
+
+    @Test
+    void theJvmDoesNotWarnOfCassandrasDriver() throws Exception {
+        try (Socket reserved = new Socket()) { // refuses connections
+            reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+
+            assertThat(log("./revtree", "cassandra://127.0.0.1:" + reserved.getLocalPort() + "/t?dc=here", "")
+                            .err())
+                    .startsWith("revtree: ")
+                    .hasLineCount(1);
+        }
     }
 
     @Test
