@@ -99,7 +99,8 @@ public final class ProposedCommit {
      * @return the nodes with their own fields
      * @throws InvalidPathException if the pattern is malformed
      */
-    @SuppressWarnings("MixedMutabilityReturnType") // runs within commits, where a wrapper would cost an allocation per call
+    @SuppressWarnings(
+            "MixedMutabilityReturnType") // runs within commits, where a wrapper would cost an allocation per call
     public List<FoundNode> changed(String pattern) {
         Tree after = candidate.after();
         PathPattern wanted = PathWarnings.examined(after, PathPattern.parse(pattern));

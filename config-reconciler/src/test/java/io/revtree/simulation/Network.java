@@ -79,8 +79,7 @@ final class Network {
     static void edit(ConfigBranch branch, Random random) {
         if (random.nextInt(4) == 0) {
             List<Commit> newest = branch.refresh().log().limit(2).toList();
-            Commit _ =
-                    branch.restore("/", newest.get(newest.size() - 1).id().toString());
+            Commit _ = branch.restore("/", newest.get(newest.size() - 1).id().toString());
         } else {
             branch.transactVoid(edits -> {
                 do {

@@ -246,8 +246,7 @@ final class ReconcilerSimulation {
             }
             case 3 -> reconcilers.resume(NAME);
             case 4, 5, 6 -> {
-                var _ =
-                        root.prune(Retention.lastCommits(1 + random.nextInt(3)).grace(Duration.ZERO));
+                var _ = root.prune(Retention.lastCommits(1 + random.nextInt(3)).grace(Duration.ZERO));
             }
             default -> {
                 var _ = root.collectGarbage();

@@ -123,7 +123,8 @@ public final class EmptyLists {
                 assigned.assignments().stream()
                         .map(each -> each.split("=", 2))
                         .filter(parts -> parts[1].matches("null|\\[\\s*]|\\{\\s*}"))
-                        .map(parts -> nested(parts[0], JsonSource.ofJson(parts[1]).parse()));
+                        .map(parts ->
+                                nested(parts[0], JsonSource.ofJson(parts[1]).parse()));
             case Patch.Fields _, Patch.Leaves _ -> Stream.empty();
         };
     }

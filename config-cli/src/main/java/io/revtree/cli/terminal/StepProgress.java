@@ -24,8 +24,7 @@ public final class StepProgress implements AutoCloseable {
         printer = new ProgressPrinter<>(terminal, line -> line);
         timer = terminal.showsErrors() ? Executors.newSingleThreadScheduledExecutor() : null;
         if (timer != null) {
-            Future<?> _ =
-                    timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            Future<?> _ = timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

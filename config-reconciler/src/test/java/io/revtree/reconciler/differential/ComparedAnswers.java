@@ -69,7 +69,9 @@ final class ComparedAnswers {
             case String text ->
                 HALT.matcher(text).matches()
                         ? "a halt"
-                        : REFUSED_PASS.matcher(WAIT.matcher(text).replaceAll("$1")).replaceAll("…");
+                        : REFUSED_PASS
+                                .matcher(WAIT.matcher(text).replaceAll("$1"))
+                                .replaceAll("…");
             case Header header -> {
                 List<String> raised = header.getRaisedList().stream()
                         .filter(ComparedAnswers::isCompared)

@@ -58,8 +58,7 @@ final class CountedResponse extends Response.Wrapper {
             before = lastWrite;
             lastWrite = own;
         }
-        var _ =
-                before.thenRun(() -> super.write(isLast, content, Callback.from(() -> own.complete(null), counting)));
+        var _ = before.thenRun(() -> super.write(isLast, content, Callback.from(() -> own.complete(null), counting)));
     }
 
     /** Writes a message without a copy of it, past grpc-java. All earlier ones must have been {@link #written}. */

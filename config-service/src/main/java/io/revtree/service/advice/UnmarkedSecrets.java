@@ -61,7 +61,7 @@ final class UnmarkedSecrets {
         return switch (edit) {
             case Edit.Put put -> List.of(put.value());
             case Edit.Add add -> List.of(add.value());
-            case Edit.Update(_, Patch.Fields fields) -> List.of(fields.values());
+            case Edit.Update(String _, Patch.Fields fields) -> List.of(fields.values());
             case Edit.PutChildren all -> all.children();
             case Edit.Update _, Edit.Move _, Edit.Remove _ -> List.of();
         };

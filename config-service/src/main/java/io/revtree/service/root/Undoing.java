@@ -86,8 +86,7 @@ final class Undoing implements UndoEdits {
     /** Returns whether the first commit of the tree was pruned. */
     private boolean wasPruned() {
         try {
-            ConfigSnapshot _ =
-                    root.at(head.commit().id() + "~" + head.commit().sequence());
+            ConfigSnapshot _ = root.at(head.commit().id() + "~" + head.commit().sequence());
             return false;
         } catch (PrunedRevisionException e) {
             return true;

@@ -98,9 +98,7 @@ final class SearchedValue implements Predicate<Message> {
         }
         Object kind = found.field() == null ? found.messageType() : found.field();
         return kind != null
-                && comparisons
-                        .computeIfAbsent(kind, _ -> comparison(found))
-                        .test(found);
+                && comparisons.computeIfAbsent(kind, _ -> comparison(found)).test(found);
     }
 
     private Predicate<NestedValue> comparison(NestedValue place) {

@@ -174,8 +174,7 @@ public final class YamlEditor {
         for (String name : object.keySet()) {
             previous = written.getOrDefault(name, previous);
             if (!written.containsKey(name) && !styles.isSame(inherited.get(name), object.get(name))) {
-                added.computeIfAbsent(previous, _ -> new ArrayList<>())
-                        .add(new Part(object, name, object.get(name)));
+                added.computeIfAbsent(previous, _ -> new ArrayList<>()).add(new Part(object, name, object.get(name)));
             }
         }
         List<Part> parts = new ArrayList<>(added.getOrDefault(-1, List.of()));

@@ -115,9 +115,7 @@ final class YamlReader {
     private Node define(NodeEvent event, Node node) {
         anchors.end(event, node);
         if (event.getAnchor().isPresent() && open.peekLast() instanceof Mapping top && top.name != null) {
-            anchorMembers
-                    .computeIfAbsent(top.members, _ -> new HashSet<>())
-                    .add(top.name);
+            anchorMembers.computeIfAbsent(top.members, _ -> new HashSet<>()).add(top.name);
         }
         return node;
     }

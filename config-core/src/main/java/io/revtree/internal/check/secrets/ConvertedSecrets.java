@@ -73,17 +73,15 @@ public final class ConvertedSecrets {
         if (typed == null || old.isEmpty()) {
             return;
         }
-        byte[] _ = new SecretScan(
-                        secrets, typed, secrets.replaced(place, own, marked -> ByteString.EMPTY), value -> {
-                            SecretValue origin = old.get(keyOf(value));
-                            if (origin != null && value.state(null) == SecretValue.State.MOVED) {
-                                throw TreeSecrets.refusal(
-                                        origin,
-                                        "is a secret, but its new place " + value.field()
-                                                + " is not; mark that field too");
-                            }
-                            return value.bytes();
-                        })
+        byte[] _ = new SecretScan(secrets, typed, secrets.replaced(place, own, marked -> ByteString.EMPTY), value -> {
+                    SecretValue origin = old.get(keyOf(value));
+                    if (origin != null && value.state(null) == SecretValue.State.MOVED) {
+                        throw TreeSecrets.refusal(
+                                origin,
+                                "is a secret, but its new place " + value.field() + " is not; mark that field too");
+                    }
+                    return value.bytes();
+                })
                 .resultOfAllFields();
     }
 

@@ -71,8 +71,10 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         public String described() {
             List<String> parts = new ArrayList<>();
             if (rewrite != null) {
-                List<String> converted =
-                        Steps.of(rewrite).map(step -> step.getField()).distinct().toList();
+                List<String> converted = Steps.of(rewrite)
+                        .map(step -> step.getField())
+                        .distinct()
+                        .toList();
                 parts.add(converted.isEmpty() ? "rename types" : "convert " + SchemaProblems.firstOf(converted));
             }
             if (!removed.isEmpty()) {

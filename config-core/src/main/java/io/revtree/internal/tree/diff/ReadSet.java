@@ -61,7 +61,8 @@ public final class ReadSet {
      * @param began the tree that the transaction began with
      * @param now the tree that others have made of it
      */
-    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it; a wrapper would cost an allocation per commit
+    @SuppressWarnings(
+            "MixedMutabilityReturnType") // callers only read it; a wrapper would cost an allocation per commit
     public Set<ConfigPath> outdated(Tree began, Tree now) {
         if (began.root() == now.root() || (!serializable && claims.isEmpty())) {
             return Set.of();

@@ -267,7 +267,8 @@ public final class SetState {
         return false;
     }
 
-    @SuppressWarnings("MixedMutabilityReturnType") // the one caller only reads it; a wrapper would cost an allocation per state
+    @SuppressWarnings(
+            "MixedMutabilityReturnType") // the one caller only reads it; a wrapper would cost an allocation per state
     private List<SetState> successors() {
         if (container == null) {
             return type.children().stream().map(this::below).toList();

@@ -264,8 +264,7 @@ public final class Verifier {
             if (repaired != null) {
                 return cuts(repaired);
             }
-            var _ =
-                    faults.add(null, null, e.getMessage() + "; so pruned commits cannot be told from missing ones");
+            var _ = faults.add(null, null, e.getMessage() + "; so pruned commits cannot be told from missing ones");
             return HistoryCuts.NONE;
         }
     }
@@ -336,8 +335,7 @@ public final class Verifier {
 
     private void checkName(String ref, String prefix) {
         if (!SideRefs.isSide(ref) && !RefName.allowed(ref.substring(prefix.length()))) {
-            var _ =
-                    faults.add(null, null, "the ref " + ref + " has a name that is not allowed for branches and tags");
+            var _ = faults.add(null, null, "the ref " + ref + " has a name that is not allowed for branches and tags");
         }
     }
 

@@ -52,7 +52,8 @@ final class Resemblance {
     }
 
     /** Returns those wanted contents of the base that an element equals, or resembles and has a mark of. */
-    @SuppressWarnings("MixedMutabilityReturnType") // the caller only reads it; a wrapper would cost an allocation per element
+    @SuppressWarnings(
+            "MixedMutabilityReturnType") // the caller only reads it; a wrapper would cost an allocation per element
     Collection<Integer> origins(Version side, int at, IntPredicate isWanted) {
         if (isWanted.test(side.contents[at])) {
             return List.of(side.contents[at]);

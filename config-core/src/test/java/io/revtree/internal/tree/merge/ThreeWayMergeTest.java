@@ -183,7 +183,8 @@ class ThreeWayMergeTest {
 
     @Test
     void aSingleChildSetOnBothSidesIsAConflictUnlessEqual() {
-        HealthStatus dying = HealthStatus.newBuilder().setState(HealthStatus.State.DYING).build();
+        HealthStatus dying =
+                HealthStatus.newBuilder().setState(HealthStatus.State.DYING).build();
         assertConflicts(put("/health", dying), put("/health", HealthStatus.getDefaultInstance()), "/health ");
         assertThat(merge(put("/health", dying), put("/health", dying)).conflicts())
                 .isEmpty();

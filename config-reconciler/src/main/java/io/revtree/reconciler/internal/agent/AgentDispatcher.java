@@ -142,9 +142,8 @@ public final class AgentDispatcher implements Dispatcher {
 
     /** Fails a call that its agent has not got. If that is not stored, the call times out. */
     public void undelivered(AgentCall call, Throwable fault) {
-        var _ =
-                submit(edit -> end(call.path(), call.number(), call, CallEnding.UNREPORTED, call.error(fault), false)
-                        .test(edit));
+        var _ = submit(edit -> end(call.path(), call.number(), call, CallEnding.UNREPORTED, call.error(fault), false)
+                .test(edit));
     }
 
     private Outcome timeOut(String path, LedgerSnapshot.Entry call) {

@@ -314,8 +314,7 @@ public final class Engine {
 
     private void collectGarbage() {
         try {
-            var _ =
-                    root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(COLLECTED_PER_SECOND_MAX));
+            var _ = root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(COLLECTED_PER_SECOND_MAX));
         } catch (RuntimeException e) {
             if (!isStopping) {
                 LOG.warn("Reconciler {} could not collect garbage: {}", ledger.name(), e.toString());
