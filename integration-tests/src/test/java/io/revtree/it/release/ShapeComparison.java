@@ -66,11 +66,12 @@ final class ShapeComparison {
                 .toList();
     }
 
+    /** Returns the sorted names. Their order in a class file has no meaning, and differs between compilers. */
     private static List<String> subclasses(Class<?> type) {
         Class<?> @Nullable [] permitted = type.getPermittedSubclasses();
         return permitted == null
                 ? List.of()
-                : Arrays.stream(permitted).map(Class::getName).toList();
+                : Arrays.stream(permitted).map(Class::getName).sorted().toList();
     }
 
     private static List<String> components(Class<?> type) {
