@@ -88,7 +88,8 @@
     <version.h2>2.5.252</version.h2>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.jackson>2.23.1</version.jackson>
-    <version.jackson-3>3.3.1</version.jackson-3>
+    <!-- That of the newest Spring Boot, which supplies it. -->
+    <version.jackson-3>3.1.9</version.jackson-3>
     <version.jedis>8.0.2</version.jedis>
     <version.jetcd>0.8.7</version.jetcd>
     <!-- The newest one of which jetty-ee10-servlet is to be had. -->
@@ -102,9 +103,8 @@
     <version.nimbus-jose>10.11.2</version.nimbus-jose>
     <version.okhttp>5.5.1</version.okhttp>
     <version.picocli>4.7.7</version.picocli>
-    <version.protobuf>4.37.1</version.protobuf>
-    <!-- Generates our classes. They refuse an older protobuf-java, and programs of earlier releases may have pinned this one. -->
-    <version.protobuf.oldest>4.36.2</version.protobuf.oldest>
+    <!-- That of the newest Spring Boot. Classes that are compiled against a later protobuf-java do not run on it. -->
+    <version.protobuf>4.36.2</version.protobuf>
     <version.protovalidate>1.3.0</version.protovalidate>
     <version.re2j>1.8</version.re2j>
     <version.reactive-streams>1.0.4</version.reactive-streams>
@@ -857,7 +857,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${version.plugin.protobuf}</version>
           <configuration>
-            <protoc>${version.protobuf.oldest}</protoc>
+            <protoc>${version.protobuf}</protoc>
           </configuration>
           <executions>
             <execution>

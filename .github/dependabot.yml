@@ -10,6 +10,9 @@ updates:
       compatible:
         update-types: [minor, patch]
     ignore:
+      # These follow the newest Spring Boot.
+      - dependency-name: com.google.protobuf:*
+      - dependency-name: tools.jackson.core:*
       # Later versions restrict their use.
       - dependency-name: net.jqwik:*
       # The starter is built with Spring Boot 3, and tested with 3 and 4.
