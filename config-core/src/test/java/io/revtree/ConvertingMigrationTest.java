@@ -326,7 +326,8 @@ class ConvertingMigrationTest extends MigratedTrees {
         addDevices(root, 5_000);
         ConfigRoot writer = closing(ConfigRoot.load(store));
         Migration migration = Migration.to(schema("-legacy", "Dev: string legacy = 20"));
-        CompletableFuture<Commit> migrating = CompletableFuture.supplyAsync(() -> root.migrate(migration));
+        CompletableFuture<Commit> migrating =
+                CompletableFuture.supplyAsync(() -> root.migrate(migration), Thread.ofPlatform()::start);
 
         List<String> written = new ArrayList<>();
         for (int i = 0; !migrating.isDone(); i++) {

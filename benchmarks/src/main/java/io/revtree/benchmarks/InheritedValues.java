@@ -159,7 +159,7 @@ public class InheritedValues extends SideBySide {
     private static double longestWaitDuring(Runnable edit, KvStore store) {
         try (ConfigRoot other = ConfigRoot.load(store)) {
             other.setField("/districts/d0/routers/r0", "description", "first");
-            CompletableFuture<Void> running = CompletableFuture.runAsync(edit);
+            CompletableFuture<Void> running = CompletableFuture.runAsync(edit, Thread.ofPlatform()::start);
             double longest = 0;
             while (!running.isDone()) {
                 Side commit = new Side();

@@ -140,8 +140,8 @@ public class Migrations extends SideBySide {
                 results.diffMillis = millis(() -> root.diff("old", "main").count());
             }
             try (ConfigRoot writer = ConfigRoot.load(tree)) {
-                CompletableFuture<Double> migrating =
-                        CompletableFuture.supplyAsync(() -> millis(() -> remove(tree, "description")));
+                CompletableFuture<Double> migrating = CompletableFuture.supplyAsync(
+                        () -> millis(() -> remove(tree, "description")), Thread.ofPlatform()::start);
                 while (!migrating.isDone()) {
                     Side commit = new Side();
                     commit.time(

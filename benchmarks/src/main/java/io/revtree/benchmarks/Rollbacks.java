@@ -112,7 +112,8 @@ public class Rollbacks extends SideBySide {
     private double beside(ConfigRoot busy, Results results, Runnable work) {
         Side side = new Side();
         change(busy);
-        CompletableFuture<Void> working = CompletableFuture.runAsync(() -> side.time(1, work));
+        CompletableFuture<Void> working =
+                CompletableFuture.runAsync(() -> side.time(1, work), Thread.ofPlatform()::start);
         results.longestWaitMillis = Math.max(results.longestWaitMillis, longestWait(busy, working));
         working.join();
         return side.millis();

@@ -117,7 +117,8 @@ public class SealedImports extends SideBySide {
                     .load()) {
                 results.revealMillis = millis(() -> holder.head().revealed().list("/lines"));
                 CompletableFuture<Double> rekeying = CompletableFuture.supplyAsync(
-                        () -> millis(() -> results.rekeyCores = cores(() -> holder.upgradeSchema("rekey"))));
+                        () -> millis(() -> results.rekeyCores = cores(() -> holder.upgradeSchema("rekey"))),
+                        Thread.ofPlatform()::start);
                 results.longestWaitMillis = longestWait(sealed, rekeying);
                 results.rekeyMillis = rekeying.join();
             }

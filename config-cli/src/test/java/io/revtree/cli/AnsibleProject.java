@@ -22,7 +22,7 @@ final class AnsibleProject {
         this.shell = new InferShell(folder);
         Path launcher = file(
                 "home/bin/revtree",
-                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC %s \"$@\"\n"
+                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC %s \"$@\"\n"
                         .formatted(System.getProperty("java.home"), Main.class.getName()));
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         Files.createSymbolicLink(

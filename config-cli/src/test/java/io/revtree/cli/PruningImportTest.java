@@ -334,7 +334,8 @@ class PruningImportTest {
     """);
         try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
                 ConfigRoot root = ConfigRoot.builder(store)
-                        .check((commit, violations) -> CompletableFuture.runAsync(colleague.getAndSet(() -> {}))
+                        .check((commit, violations) -> CompletableFuture.runAsync(
+                                        colleague.getAndSet(() -> {}), Thread.ofPlatform()::start)
                                 .join())
                         .load();
                 RevtreeServer server = TestServers.builder(root)

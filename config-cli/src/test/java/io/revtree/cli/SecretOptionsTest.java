@@ -208,7 +208,8 @@ class SecretOptionsTest {
                 .isZero();
 
         var upgrade = CompletableFuture.supplyAsync(
-                () -> new CommandLineRun(folder).run("schema", "--schema", pipe.toString()));
+                () -> new CommandLineRun(folder).run("schema", "--schema", pipe.toString()),
+                Thread.ofPlatform()::start);
         // The pipe opens when the command has read the stored schema.
         try (OutputStream files = Files.newOutputStream(pipe)) {
             assertThat(revtree.run("rekey", "--key-file", file(key)).code()).isZero();

@@ -163,7 +163,8 @@ class HazardTest {
     void aCommitBehindTheSearchForAdviceGetsNoHazardPast(Door.Kind kind) {
         AtomicReference<Runnable> colleague = new AtomicReference<>(() -> {});
         UnaryOperator<ConfigRoot.Builder> overtaken = program -> program.check((commit, violations) ->
-                CompletableFuture.runAsync(colleague.getAndSet(() -> {})).join());
+                CompletableFuture.runAsync(colleague.getAndSet(() -> {}), Thread.ofPlatform()::start)
+                        .join());
         try (Stage stage = start.copy(overtaken)) {
             stage.administer("set", "/hosts/c", "dns=[\"ns9\"]");
             Door door = stage.door(kind, "anna");

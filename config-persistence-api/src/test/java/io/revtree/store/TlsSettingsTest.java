@@ -154,14 +154,16 @@ class TlsSettingsTest {
         try (SSLServerSocket server = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setNeedClientAuth(true);
-            CompletableFuture<String> seen = CompletableFuture.supplyAsync(() -> {
-                try (SSLSocket accepted = (SSLSocket) server.accept()) {
-                    accepted.getOutputStream().write(1);
-                    return accepted.getSession().getPeerPrincipal().getName();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
+            CompletableFuture<String> seen = CompletableFuture.supplyAsync(
+                    () -> {
+                        try (SSLSocket accepted = (SSLSocket) server.accept()) {
+                            accepted.getOutputStream().write(1);
+                            return accepted.getSession().getPeerPrincipal().getName();
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    },
+                    Thread.ofPlatform()::start);
             try (SSLSocket socket = (SSLSocket)
                     client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.getLocalPort())) {
                 assertThat(socket.getInputStream().read()).isOne();

@@ -51,7 +51,8 @@ class InstancesTest extends Campuses {
         Reconciler push = start(push(root), target -> release.await());
         nextCall();
 
-        CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> push.stop(HANG));
+        CompletableFuture<Void> stopping =
+                CompletableFuture.runAsync(() -> push.stop(HANG), Thread.ofPlatform()::start);
         release.countDown();
         stopping.join();
 

@@ -114,7 +114,8 @@ class FrozenPartsTest {
                 new Thread(file::get).start();
                 logging.get(1, TimeUnit.MINUTES);
 
-                assertThat(CompletableFuture.supplyAsync(file::problems).get(20, TimeUnit.SECONDS))
+                assertThat(CompletableFuture.supplyAsync(file::problems, Thread.ofPlatform()::start)
+                                .get(20, TimeUnit.SECONDS))
                         .isNotEmpty();
             } finally {
                 System.setErr(before);

@@ -156,7 +156,7 @@ class GrpcLimitsTest {
                 socket.setSoLinger(true, 0);
                 leaving.send(DATA, END, leaving.begin("Get"), GET);
                 leaving.await(frame -> frame.type() == DATA);
-                stop = CompletableFuture.runAsync(server::close);
+                stop = CompletableFuture.runAsync(server::close, Thread.ofPlatform()::start);
             }
 
             assertThat(stop).as("round %d", round).succeedsWithin(Duration.ofMinutes(1));
@@ -172,7 +172,8 @@ class GrpcLimitsTest {
             idle.send(DATA, 0, idle.beginAt("/" + REFLECTION), QUESTION);
             idle.await(frame -> frame.type() == DATA);
 
-            assertThat(CompletableFuture.runAsync(patient.server::close)).succeedsWithin(Duration.ofMinutes(2));
+            assertThat(CompletableFuture.runAsync(patient.server::close, Thread.ofPlatform()::start))
+                    .succeedsWithin(Duration.ofMinutes(2));
         }
     }
 }

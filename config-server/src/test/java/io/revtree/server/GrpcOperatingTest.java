@@ -92,7 +92,7 @@ class GrpcOperatingTest {
                 Iterator<HealthCheckResponse> watch = watchHealth(watcher);
                 assertThat(watch.next().getStatus()).isEqualTo(ServingStatus.SERVING);
 
-                stop = CompletableFuture.runAsync(patient.server::close);
+                stop = CompletableFuture.runAsync(patient.server::close, Thread.ofPlatform()::start);
 
                 assertThat(watch.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
                 assertThatThrownBy(watch::next).hasMessage("UNAVAILABLE: the server stops");

@@ -279,7 +279,7 @@ class GrpcTest {
             try (GrpcClient watcher = GrpcClient.of(patient.server.uri())) {
                 Iterator<WatchEvent> events = watch(watcher, "");
 
-                stop = CompletableFuture.runAsync(patient.server::close);
+                stop = CompletableFuture.runAsync(patient.server::close, Thread.ofPlatform()::start);
 
                 StatusRuntimeException ended = catchThrowableOfType(StatusRuntimeException.class, () -> next(events));
                 assertThat(ended.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);

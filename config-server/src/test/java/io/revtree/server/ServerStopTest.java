@@ -43,7 +43,8 @@ class ServerStopTest {
             begun.await();
             unused.request("GET /livez").readTo("ok\n"); // later, so that its time runs out later
 
-            CompletableFuture<Void> stop = CompletableFuture.runAsync(network.server::close);
+            CompletableFuture<Void> stop =
+                    CompletableFuture.runAsync(network.server::close, Thread.ofPlatform()::start);
             assertThat(unused.readAll()).isEmpty(); // the server has closed it, as nobody uses it
             answer.countDown();
 
@@ -92,7 +93,7 @@ class ServerStopTest {
                                 .build());
                 slow.readTo("xxx");
 
-                stop = CompletableFuture.runAsync(patient.server::close);
+                stop = CompletableFuture.runAsync(patient.server::close, Thread.ofPlatform()::start);
                 awaitClosedPort(server);
 
                 assertThat(slow.readAll().contains("the end"))
@@ -146,20 +147,27 @@ class ServerStopTest {
     void watchesEndWhileCommitsGoOn() throws Exception {
         try (RawConnection watch = new RawConnection(network.server.uri())) {
             watch.request("GET /v1/watch?pattern=/devices/*").readTo("id: ");
-            CompletableFuture<String> read = CompletableFuture.supplyAsync(() -> {
-                try {
-                    return watch.readAll();
-                } catch (IOException e) {
-                    return "";
-                }
-            });
-            CompletableFuture<Void> commits = CompletableFuture.runAsync(() -> {
-                for (int i = 1; !read.isDone(); i++) {
-                    network.root.update(
-                            "/devices/olt-01",
-                            Device.newBuilder().setId("olt-01").setVlan(i).build());
-                }
-            });
+            CompletableFuture<String> read = CompletableFuture.supplyAsync(
+                    () -> {
+                        try {
+                            return watch.readAll();
+                        } catch (IOException e) {
+                            return "";
+                        }
+                    },
+                    Thread.ofPlatform()::start);
+            CompletableFuture<Void> commits = CompletableFuture.runAsync(
+                    () -> {
+                        for (int i = 1; !read.isDone(); i++) {
+                            network.root.update(
+                                    "/devices/olt-01",
+                                    Device.newBuilder()
+                                            .setId("olt-01")
+                                            .setVlan(i)
+                                            .build());
+                        }
+                    },
+                    Thread.ofPlatform()::start);
             network.server.close();
             read.join();
             commits.join();

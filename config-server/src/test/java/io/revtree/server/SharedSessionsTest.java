@@ -119,7 +119,8 @@ class SharedSessionsTest {
         assertThat(network.send(to(second, "/v1/login", cookie).DELETE()).statusCode())
                 .isEqualTo(204);
 
-        assertThat(CompletableFuture.supplyAsync(watch.body()::toList)).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(CompletableFuture.supplyAsync(watch.body()::toList, Thread.ofPlatform()::start))
+                .succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test

@@ -63,7 +63,7 @@ class WatchEndTest {
             other.deleteBranch("lab");
         }
 
-        List<String> all = CompletableFuture.supplyAsync(lines::toList)
+        List<String> all = CompletableFuture.supplyAsync(lines::toList, Thread.ofPlatform()::start)
                 .orTimeout(1, TimeUnit.MINUTES)
                 .join();
         assertThat(all).endsWith("event: deleted", "data: {\"branch\":\"lab\"}", "");
@@ -79,7 +79,7 @@ class WatchEndTest {
 
         network.root.deleteBranch("lab7");
 
-        assertThat(CompletableFuture.supplyAsync(streams.get(7)::toList)
+        assertThat(CompletableFuture.supplyAsync(streams.get(7)::toList, Thread.ofPlatform()::start)
                         .orTimeout(1, TimeUnit.MINUTES)
                         .join())
                 .contains("event: deleted");

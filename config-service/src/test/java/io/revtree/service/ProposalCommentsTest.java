@@ -104,7 +104,8 @@ class ProposalCommentsTest {
                                     new Identity(name, Identity.Ceiling.ADMIN))
                             .proposals();
                     return CompletableFuture.runAsync(
-                            () -> IntStream.range(0, 10).forEach(i -> own.comment(id, name + i, null)));
+                            () -> IntStream.range(0, 10).forEach(i -> own.comment(id, name + i, null)),
+                            Thread.ofPlatform()::start);
                 })
                 .toList();
         writers.forEach(CompletableFuture::join);

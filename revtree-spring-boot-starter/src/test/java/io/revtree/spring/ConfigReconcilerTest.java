@@ -337,7 +337,8 @@ class ConfigReconcilerTest {
                 .withBean(Connected.class, () -> connected)
                 .run(context -> {
                     connected.begun.acquire(2);
-                    CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+                    CompletableFuture<Void> closed =
+                            CompletableFuture.runAsync(context::close, Thread.ofPlatform()::start);
                     until(() -> Thread.getAllStackTraces().keySet().stream()
                                     .filter(thread -> thread.getName().equals("revtree-closing"))
                                     .count()

@@ -39,7 +39,8 @@ class DifferentialTest {
             long played = 0;
             for (long seed = from; seed < from + count; seed++) {
                 long same = seed;
-                CompletableFuture<List<String>> ofRelease = CompletableFuture.supplyAsync(() -> expected.apply(same));
+                CompletableFuture<List<String>> ofRelease =
+                        CompletableFuture.supplyAsync(() -> expected.apply(same), Thread.ofPlatform()::start);
                 List<String> lines = actual.apply(seed);
                 String difference = difference(seed, ofRelease.join(), lines);
                 int equal = equalLines(ofRelease.join(), lines);

@@ -62,7 +62,8 @@ class HttpsProxyTest {
                 ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             HttpsProxy proxy = new HttpsProxy(Map.of("HTTPS_PROXY", "http://127.0.0.1:" + port.getLocalPort()));
             URI keys = issuer.url().resolve(TestIssuer.KEYS);
-            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> refuseOne(port));
+            CompletableFuture<String> asked =
+                    CompletableFuture.supplyAsync(() -> refuseOne(port), Thread.ofPlatform()::start);
 
             assertThat(proxy.connect(
                                     keys,

@@ -181,13 +181,15 @@ class CassandraRequestsIT {
                 CqlSession beside = PlainSession.open(shared)) {
             assertThat(store.compareAndSetRef(REF, null, bytes("one"))).isTrue();
             wire.loseAnswersTo(next);
-            CompletableFuture<Throwable> fault = CompletableFuture.supplyAsync(() -> catchThrowable(() -> {
-                if (publishes) {
-                    store.publish(Map.of(A, bytes("a")), REF, bytes("one"), bytes(next));
-                } else {
-                    store.compareAndSetRef(REF, bytes("one"), bytes(next));
-                }
-            }));
+            CompletableFuture<Throwable> fault = CompletableFuture.supplyAsync(
+                    () -> catchThrowable(() -> {
+                        if (publishes) {
+                            store.publish(Map.of(A, bytes("a")), REF, bytes("one"), bytes(next));
+                        } else {
+                            store.compareAndSetRef(REF, bytes("one"), bytes(next));
+                        }
+                    }),
+                    Thread.ofPlatform()::start);
             Eventually.holds("the request has been carried out", () -> next.equals(held(beside)));
             wire.cutWhatCarried(next);
 

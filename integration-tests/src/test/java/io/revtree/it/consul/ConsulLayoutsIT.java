@@ -178,8 +178,8 @@ class ConsulLayoutsIT {
         }
         for (int round = 0; round < 30; round++) {
             String both = tree + "-" + round;
-            CompletableFuture<Boolean> release01 =
-                    CompletableFuture.supplyAsync(() -> consul.create(both + "/~refs/meta", metaOfRelease01));
+            CompletableFuture<Boolean> release01 = CompletableFuture.supplyAsync(
+                    () -> consul.create(both + "/~refs/meta", metaOfRelease01), Thread.ofPlatform()::start);
             boolean created;
             try (KvStore store = KvStores.open(url.replace(tree, both));
                     ConfigRoot root = ConfigRoot.create(store, EMPTY)) {

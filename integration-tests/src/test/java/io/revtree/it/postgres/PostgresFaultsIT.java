@@ -90,8 +90,8 @@ class PostgresFaultsIT {
         EmptyStore.setUp(primary);
         try (KvStore store = KvStores.open(primary)) {
             pair.nodes().get(1).pause();
-            CompletableFuture<Boolean> write =
-                    CompletableFuture.supplyAsync(() -> store.compareAndSetRef("r", null, bytes("x")));
+            CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(
+                    () -> store.compareAndSetRef("r", null, bytes("x")), Thread.ofPlatform()::start);
             Eventually.holds(
                     "the write waits",
                     () -> run(
@@ -108,8 +108,8 @@ class PostgresFaultsIT {
     void aWriteWithoutAnAnswerHasAnUnknownOutcomeAndIsNotSentAgain() throws Exception {
         try (KvStore store = KvStores.open(url());
                 Connection other = lockRef(store)) {
-            CompletableFuture<Boolean> write =
-                    CompletableFuture.supplyAsync(() -> store.compareAndSetRef("r", bytes("old"), bytes("new")));
+            CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(
+                    () -> store.compareAndSetRef("r", bytes("old"), bytes("new")), Thread.ofPlatform()::start);
             Eventually.holds(
                     "the write waits",
                     () -> run(url(), "SELECT pg_terminate_backend(pid, 60000) FROM pg_locks WHERE NOT granted")
@@ -167,8 +167,8 @@ class PostgresFaultsIT {
                 KvStore store =
                         openImpatient(UrlOptions.with(PlainPostgres.at(url(), gate.port()), "sslmode=require"))) {
             gate.shut();
-            CompletableFuture<Boolean> write =
-                    CompletableFuture.supplyAsync(() -> store.publish(large, "r", null, bytes("x")));
+            CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(
+                    () -> store.publish(large, "r", null, bytes("x")), Thread.ofPlatform()::start);
 
             assertThat(write)
                     .failsWithin(Duration.ofMinutes(1))

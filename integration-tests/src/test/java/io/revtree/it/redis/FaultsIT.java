@@ -91,7 +91,8 @@ class FaultsIT extends RedisServerTestBase {
         KvStore store = open(UrlOptions.with(url(client), "requestTimeout=60s"));
         assertThat(store.compareAndSetRef(REF, null, bytes("one"))).isTrue();
         node().kill();
-        CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> store.readRef(REF));
+        CompletableFuture<byte[]> read =
+                CompletableFuture.supplyAsync(() -> store.readRef(REF), Thread.ofPlatform()::start);
         node().start();
         assertThat(read.get()).isEqualTo(bytes("one"));
     }

@@ -53,13 +53,15 @@ class WireIT {
                     .isTrue();
             assertThat(store.compareAndSetRef(REF, bytes("one"), bytes("two"))).isTrue();
             wire.loseAnswersTo(next);
-            CompletableFuture<Throwable> fault = CompletableFuture.supplyAsync(() -> catchThrowable(() -> {
-                if (publishes) {
-                    store.publish(blobs, REF, bytes("two"), bytes(next));
-                } else {
-                    store.compareAndSetRef(REF, bytes("two"), bytes(next));
-                }
-            }));
+            CompletableFuture<Throwable> fault = CompletableFuture.supplyAsync(
+                    () -> catchThrowable(() -> {
+                        if (publishes) {
+                            store.publish(blobs, REF, bytes("two"), bytes(next));
+                        } else {
+                            store.compareAndSetRef(REF, bytes("two"), bytes(next));
+                        }
+                    }),
+                    Thread.ofPlatform()::start);
             Eventually.holds("the request has been carried out", () -> holds(beside, next));
             wire.cutWhatCarried(next);
 

@@ -50,7 +50,8 @@ class RotatedPasswordTest {
                 KvStore store = KvStores.open(url(server, file, client))) {
             password = "second";
             server.closeConnections();
-            CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> store.readRef(REF));
+            CompletableFuture<byte[]> read =
+                    CompletableFuture.supplyAsync(() -> store.readRef(REF), Thread.ofPlatform()::start);
             assertThat(refused.await(1, TimeUnit.MINUTES)).isTrue();
             Files.writeString(file, password);
             assertThat(read.get()).isNull();
@@ -74,7 +75,8 @@ class RotatedPasswordTest {
         };
         try (ScriptedServer server = new ScriptedServer(script);
                 KvStore store = KvStores.open(url(server, file, client) + "&ack=replica:1")) {
-            CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> store.readRef("heads/busy"));
+            CompletableFuture<byte[]> read =
+                    CompletableFuture.supplyAsync(() -> store.readRef("heads/busy"), Thread.ofPlatform()::start);
             assertThat(busy.await(1, TimeUnit.MINUTES)).isTrue();
             password = "second";
             assertThatThrownBy(() -> store.compareAndSetRef(REF, null, new byte[] {1}))
