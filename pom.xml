@@ -139,7 +139,8 @@
     <!-- Checks of the sources. -->
     <version.errorprone>2.54.0</version.errorprone>
     <version.nullaway>0.14.4</version.nullaway>
-    <version.openapi-generator>7.29.0</version.openapi-generator>
+    <!-- The newest one of which the parent POM is to be had. -->
+    <version.openapi-generator>7.27.0</version.openapi-generator>
     <version.palantir-java-format>2.103.0</version.palantir-java-format>
 
     <!-- Plugins of the build. -->
