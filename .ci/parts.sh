@@ -204,7 +204,7 @@ part_ansible() {
     cp -r "$newest"/usr/lib/python3/dist-packages/ansible{,_core-*} "$packages"
     PATH=$work/ansible/bin:$PATH
     ansible --version | grep core
-    verify -pl config-cli -am -Dtest='Ansible*Test,RenderingPipelineTest'
+    verify -pl config-cli -am -Dtest='Ansible*Test,RenderingPipelineTest' -Dit.test=NONE
 }
 
 # From Debian's unstable suite, since conda-forge has no JDK 26. It runs with the compiler and the garbage collector that applications have,
