@@ -97,7 +97,8 @@
     <version.jspecify>1.0.1</version.jspecify>
     <version.lit-html>3.3.2</version.lit-html>
     <version.micrometer>1.18.1</version.micrometer>
-    <version.keycloak>26.8.4</version.keycloak>
+    <!-- The newest one of which the archive is to be had. -->
+    <version.keycloak>26.7.3</version.keycloak>
     <version.lettuce>7.9.0.RELEASE</version.lettuce>
     <version.netty>4.2.22.Final</version.netty>
     <version.nimbus-jose>10.11.2</version.nimbus-jose>
