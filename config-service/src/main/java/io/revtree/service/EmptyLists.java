@@ -136,13 +136,15 @@ public final class EmptyLists {
         return object;
     }
 
-    /** Adds the lists that a parsed text spells as empty, unless it is too large. */
+    /** Adds the lists that a parsed text spells as empty, unless it is too large, or an older schema of the branch lacks its place. */
     private void addText(SourceMap text) {
-        if (!text.nodes().isEmpty()
+        PathDeclaration declared = PathDeclaration.find(schema, text.path());
+        if (declared != null
+                && !text.nodes().isEmpty()
                 && text.nodes().stream().mapToLong(Message::getSerializedSize).sum() <= TEXT_BYTES_MAX) {
             addNodes(
                     text.path(),
-                    PathDeclaration.of(schema, text.path()),
+                    declared,
                     TypedPath.of(schema.root(), text.path()).isContainer(),
                     text.nodes(),
                     text.text().parse());

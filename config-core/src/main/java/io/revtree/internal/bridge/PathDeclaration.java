@@ -35,10 +35,18 @@ public final class PathDeclaration {
 
     /** Returns the declaration of a canonical path. */
     public static PathDeclaration of(Schema schema, ConfigPath path) {
+        return Objects.requireNonNull(find(schema, path));
+    }
+
+    /** Returns the declaration of a canonical path, or null if the schema lacks one of its fields under that name. */
+    public static @Nullable PathDeclaration find(Schema schema, ConfigPath path) {
         PathDeclaration at = new PathDeclaration(Bridge.CORE.compiled(schema).root(), null);
         List<String> segments = path.segments();
         for (int i = 0; i < segments.size(); i += at.isContainer() ? 2 : 1) {
-            at = Objects.requireNonNull(at.child(segments.get(i)));
+            at = at.child(segments.get(i));
+            if (at == null) {
+                return null;
+            }
         }
         return at;
     }
