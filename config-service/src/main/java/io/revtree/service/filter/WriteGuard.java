@@ -55,9 +55,11 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         Region granted = granted();
         if (change.firstChange(Region.ALL, granted) != null) {
             String path = change.firstChange(permit.readable(), granted);
+            // Once a readable path is named, the remedy must not tell whether the change also reaches hidden nodes.
+            Region seen = path == null ? Region.ALL : permit.readable();
             throw refusal(
                     path == null ? "make this change, which reaches " + HIDDEN : "change " + path + " on " + where(),
-                    change.firstChange(Region.ALL, permit.proposable(branch)) == null);
+                    change.firstChange(seen, permit.proposable(branch)) == null);
         }
         if (permit.isByRules()) {
             checkLayers(change);
