@@ -297,4 +297,21 @@ class LayerRightsTest {
                         .reliesOn())
                 .hasSize(1);
     }
+
+    @Test
+    void theRemedyOfARefusalDoesNotTellWhetherHiddenNodesReferToAMovedOne() {
+        fleet.root.add("/groups", node("Group", "id: 'unused'"));
+        List<String> none = List.of();
+        Grant proposing =
+                new Grant(none, none, none, none, Grant.ALL_BRANCHES, Map.of(), List.of("/groups/*"), none, false);
+
+        for (String group : List.of("/groups/unused", "/groups/core")) {
+            assertThatThrownBy(() -> write(
+                            Write.Edits.of(new Edit.Move(group, "/groups/moved")),
+                            proposing,
+                            Grant.writing("/hosts/x")))
+                    .as(group)
+                    .hasMessageEndingWith("propose the change for a review");
+        }
+    }
 }

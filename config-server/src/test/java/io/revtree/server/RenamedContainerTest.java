@@ -9,19 +9,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rights on a branch whose stored schema has an earlier name for a container. */
 class RenamedContainerTest {
 
     private static final String KNOWN = "/sites/b/switches/s0";
 
-    @Test
-    void aCallerWhoSeesAPartOfTheContainerAddsAndReplacesChildren(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallerWhoSeesAPartOfTheContainerAddsAndReplacesChildren(boolean inherits, @TempDir Path folder)
+            throws IOException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
-        RandomRules rules = new RandomRules(List.of(Grant.writing("/sites/b/switches/*")), List.of());
-        try (Twin twin = new Twin(Keyring.generate(folder.resolve("tree.key")), false)) {
+        List<String> layers = inherits ? List.of("/sites/b") : List.of();
+        Grant grant = new Grant(layers, List.of("/sites/b/switches/*"), layers, List.of(), Grant.ALL_BRANCHES);
+        RandomRules rules = new RandomRules(List.of(grant), List.of());
+        try (Twin twin = new Twin(Keyring.generate(folder.resolve("tree.key")), inherits)) {
             twin.root()
                     .put(
                             "/sites/b",
