@@ -144,7 +144,12 @@ class ExportFolderTest {
         assertThat(files()).isEqualTo(edited);
         revtree.file("config/" + ONU, "vlan: [");
         assertThat(export().err()).contains(ONU + ":1:", "--force");
-        export("--force").prints("2 files written, 1 removed, 0 unchanged");
+        CommandLineRun.Result forced = export("--force");
+        assertThat(forced.code()).isZero();
+        assertThat(forced.out().lines()).containsExactly("2 files written, 1 removed, 0 unchanged");
+        assertThat(forced.err())
+                .contains("devices/new.yaml is deleted, since the tree has no node for it")
+                .hasLineCount(1);
         assertThat(files()).isEqualTo(exported);
     }
 

@@ -180,6 +180,7 @@ public final class ExportCommand extends RevealingCommand {
         }
         landed("the folder is written");
         result.lostComments().forEach(file -> note(Text.plain(file) + " has lost comments; review its diff"));
+        result.lostFiles().forEach(file -> note(Text.plain(file) + " is deleted, since the tree has no node for it"));
         out.line(Text.count(result.written(), "file", "files") + " written, " + result.removed() + " removed, "
                 + result.unchanged() + " unchanged");
     }

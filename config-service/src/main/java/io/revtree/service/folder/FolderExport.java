@@ -61,8 +61,9 @@ public final class FolderExport {
      * The numbers of the files of nodes, by what has happened to them.
      *
      * @param lostComments the written files that have lost comments, as the user would type them
+     * @param lostFiles the files without a node that a forced export has removed. The tree may never have had their content
      */
-    public record Result(int written, int removed, int unchanged, List<String> lostComments) {}
+    public record Result(int written, int removed, int unchanged, List<String> lostComments, List<String> lostFiles) {}
 
     /** The step that records a new export in the tree. It runs before any file is touched, and may refuse. */
     @FunctionalInterface
@@ -220,7 +221,11 @@ public final class FolderExport {
                         FolderNames.longKeys(names),
                         Bridge.mappingsHash(state.schema())),
                 isSameFolder);
-        return new Result(due.size(), gone.size(), unchanged, List.copyOf(lostComments));
+        List<String> lostFiles = present.values().stream()
+                .filter(file -> options.isForced && !wanted.containsKey(file.path()))
+                .map(file -> folder.shown(file.name()))
+                .toList();
+        return new Result(due.size(), gone.size(), unchanged, List.copyOf(lostComments), lostFiles);
     }
 
     /**
