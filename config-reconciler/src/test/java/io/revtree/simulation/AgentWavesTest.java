@@ -6,6 +6,7 @@ import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.CapturedLog;
 import io.revtree.campus.Switch;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.simulation.ServedFleet.FetchedCall;
@@ -63,6 +64,41 @@ class AgentWavesTest {
             fleet.apply(0, "s0");
             assertThat(fleet.apply(0, "s1").config()).isEqualTo(new StagedFleet.Config(1, 1700));
         });
+    }
+
+    @Test
+    void aShortSoakWaitsForTheFallBackOfAnAgentThatMissedTheAnswerToItsReport() throws InterruptedException {
+        fleet.run(2, push -> inWaves(push).soak(Duration.ofSeconds(1)), () -> {
+            tree.setMtu(1600);
+            FetchedCall call = Objects.requireNonNull(fleet.await(0, "s0", 2, 15, false));
+            fleet.report(0, call, 0);
+            assertThat(fleet.await(0, "s1", 15, 15, false)).isNull();
+
+            fleet.report(0, call, null);
+            assertThat(fleet.await(0, "s1", 15, 15, false)).isNull();
+            assertThat(tree.rollouts().halted()).contains("of /profiles/office");
+        });
+    }
+
+    @Test
+    void aServerWarnsOnceOfAgentsThatFallBackInWavesWithoutASoak() throws InterruptedException {
+        fleet.run(2, push -> push, () -> {
+            assertThat(warningsOfTwoRequests(20)).as("without waves").isZero();
+            fleet.register(push -> inWaves(push).soak(Duration.ofSeconds(1)));
+            assertThat(warningsOfTwoRequests(20)).as("with a soak").isZero();
+            fleet.register(AgentWavesTest::inWaves);
+            assertThat(warningsOfTwoRequests(0)).as("without a fall-back").isZero();
+            assertThat(warningsOfTwoRequests(20)).isOne();
+        });
+    }
+
+    private long warningsOfTwoRequests(int fallBackSeconds) {
+        fleet.rest(2); // the server learns of new settings
+        try (CapturedLog log = new CapturedLog()) {
+            assertThat(fleet.await(0, "s0", 2, fallBackSeconds, false)).isNull();
+            assertThat(fleet.await(0, "s1", 2, fallBackSeconds, false)).isNull();
+            return log.text().lines().filter(line -> line.contains("NO SOAK")).count();
+        }
     }
 
     @Test

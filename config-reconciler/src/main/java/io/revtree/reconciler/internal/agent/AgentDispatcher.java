@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class AgentDispatcher implements Dispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+    private static final Logger SAFEGUARDS = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     /** An edit for the next transaction, and its result after the commit. */
@@ -54,7 +56,9 @@ public final class AgentDispatcher implements Dispatcher {
     private final PendingStatements statements;
     private final Engine engine;
     private final Queue<Outcome> arrived = new LinkedBlockingQueue<>();
+    private final AtomicBoolean hasWarnedOfSoak = new AtomicBoolean();
     private volatile AgentSettings settings;
+    private volatile boolean hasWavesWithoutSoak;
     private volatile boolean isClosed;
 
     AgentDispatcher(ConfigRoot root, Ledger ledger, AgentSettings settings) {
@@ -112,6 +116,7 @@ public final class AgentDispatcher implements Dispatcher {
                         return true;
                     });
         }
+        warnOfMissingSoak(agent);
         boolean hasSecondAgent = attendance.hasSecondAgent(agent);
         boolean isSought = attendance.asked(agent);
         boolean hasCall = room.enter(agent);
@@ -122,6 +127,19 @@ public final class AgentDispatcher implements Dispatcher {
             room.leave(agent);
         }
         return () -> room.leave(agent);
+    }
+
+    /**
+     * An agent whose report has arrived still falls back if the answer is lost. It makes no request until then, so a soak of any length keeps
+     * the next wave waiting.
+     */
+    private void warnOfMissingSoak(WaitingAgent agent) {
+        if (hasWavesWithoutSoak && !agent.fallBack.isZero() && !hasWarnedOfSoak.getAndSet(true)) {
+            SAFEGUARDS.warn(
+                    "Reconciler {}: its agents have --fall-back, and its waves have NO SOAK, so a change that cuts off its canary"
+                            + " can reach the next wave; add --soak to revtree reconcile --agents",
+                    ledger.name());
+        }
     }
 
     /**
@@ -224,6 +242,7 @@ public final class AgentDispatcher implements Dispatcher {
     @Override
     public void follow(LedgerSnapshot snapshot, long tenure) {
         settings = snapshot.agentSettings();
+        hasWavesWithoutSoak = snapshot.hasWavesWithoutSoak();
         schedule.update(snapshot);
         attendance.update(snapshot);
         statements.update(snapshot);

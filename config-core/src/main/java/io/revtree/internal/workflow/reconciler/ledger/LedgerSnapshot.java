@@ -128,6 +128,11 @@ public final class LedgerSnapshot {
         return Duration.of(records.settings().waves().timeoutMicros(), ChronoUnit.MICROS);
     }
 
+    /** Returns whether a wave passes by the reports of its agents alone, without a further request of each. */
+    public boolean hasWavesWithoutSoak() {
+        return records.hasWaves() && records.settings().waves().soakMicros() == 0;
+    }
+
     public AgentSettings agentSettings() {
         return records.settings().requireAgents().settings();
     }
