@@ -106,9 +106,10 @@ final class HazardTable {
                     .after(stage -> stage.haltRollout(
                             "push", "/hosts/*", "set", "/hosts/*", "--where", "name~.", "weight=666")),
             hazard(
-                            "a deadline for a failing target",
+                            "a deadline for a failing target of a stopped reconciler",
                             patch("/hosts/c", "{note: new}").confirmWithin(3600).confirmWhenApplied("push"),
-                            "failing-targets")
+                            "failing-targets",
+                            "idle-reconciler")
                     .after(Stage::awaitKeeper)
                     .after(stage -> stage.reconcile("push", "/hosts/*", "refused", "/hosts/c")),
             hazard(

@@ -6,14 +6,17 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.scenarios.Hazard.Folder;
 import io.revtree.scenarios.Hazard.Input;
 import io.revtree.scenarios.Hazard.Request;
 import io.revtree.service.request.AdviceCode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -154,6 +157,32 @@ class HazardTest {
                             .code())
                     .isZero();
             assertThat(stage.refs()).isNotEqualTo(before);
+        }
+    }
+
+    @Test
+    void aConfirmingReconcilerGetsAdviceOnlyIfItMakesNoCallForTheCommit() throws InterruptedException {
+        try (Stage stage = start.copy(UnaryOperator.identity());
+                ConfigRoot root = stage.open()) {
+            String ofTarget = "/hosts/b/ports/p2 vlan=7";
+            UnaryOperator<String> adviceFor = edit -> stage.storeShell("anna")
+                    .run(("set " + edit + " --confirm-within=1h --confirm-when-applied=push --dry-run").split(" "))
+                    .err();
+            try (Reconciler push = Reconciler.builder(root, "push", "/hosts/*/ports/*", Message.class)
+                    .start(_ -> {})) {
+                assertThat(root.reconcilers()
+                                .await(push.name(), "main", Duration.ofMinutes(2))
+                                .isComplete())
+                        .isTrue();
+
+                assertThat(adviceFor.apply(ofTarget)).contains("push: 1 target").doesNotContain("idle-reconciler");
+                assertThat(adviceFor.apply("/hosts/c note=new"))
+                        .contains("reaches none of its targets", "[idle-reconciler]");
+                stage.administer("pause", "push");
+                assertThat(adviceFor.apply(ofTarget)).contains("revtree resume push", "[idle-reconciler]");
+                stage.administer("resume", "push");
+            }
+            assertThat(adviceFor.apply(ofTarget)).contains("no instance is running", "[idle-reconciler]");
         }
     }
 

@@ -12,4 +12,10 @@ package io.revtree.internal.bridge;
  * @param isUnknown whether the targets cannot be counted, as with damaged records; all numbers are then 0
  */
 public record Reach(
-        String reconciler, int targets, int added, int removed, int moved, boolean isPartial, boolean isUnknown) {}
+        String reconciler, int targets, int added, int removed, int moved, boolean isPartial, boolean isUnknown) {
+
+    /** Returns whether the change is known to make no target due, not even a hidden one. */
+    public boolean isEmpty() {
+        return targets == 0 && !isPartial && !isUnknown;
+    }
+}

@@ -46,7 +46,8 @@ public final class Advisors {
             PendingDecisions::reliance,
             DeliveryRisks::renames,
             DeliveryRisks::halts,
-            DeliveryRisks::failingTargets);
+            DeliveryRisks::failingTargets,
+            DeliveryRisks::idleReconciler);
 
     private Advisors() {}
 

@@ -8,6 +8,7 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.text.Text;
 import io.revtree.status.Arrival;
 import io.revtree.status.Deadline;
+import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.Rollouts;
 import io.revtree.status.TargetQuery;
@@ -15,6 +16,7 @@ import io.revtree.status.TargetStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The advice about a change that will not reach its devices as its author expects. A reconciler decides on a commit only once that has
@@ -92,9 +94,8 @@ final class DeliveryRisks {
     }
 
     static Stream<Advice> failingTargets(AdvisedWrite write) {
-        Deadline deadline = write.options().deadline();
-        String name = deadline == null ? null : deadline.reconciler();
-        if (name == null || !write.hasChange()) {
+        String name = confirmingReconciler(write);
+        if (name == null) {
             return Stream.empty();
         }
         Commit made = write.outcome().commit();
@@ -108,6 +109,32 @@ final class DeliveryRisks {
                         first,
                         name + ": the confirmation waits for absent or failing targets, such as "
                                 + String.join(", ", failing) + "; if they stay so, confirm by hand"));
+    }
+
+    /** A reconciler confirms a commit only after a call for it. Without one, the deadline rolls a good change back. */
+    static Stream<Advice> idleReconciler(AdvisedWrite write) {
+        String name = confirmingReconciler(write);
+        String cause = name == null ? null : whyIdle(write, name);
+        return name == null || cause == null
+                ? Stream.empty()
+                : Stream.of(AdviceCode.IDLE_RECONCILER.at(name, name + " cannot confirm this commit: " + cause));
+    }
+
+    /** Returns the cause with its remedy; null if the reconciler will make calls, as far as the caller can see. */
+    private static @Nullable String whyIdle(AdvisedWrite write, String name) {
+        if (write.reach().stream().anyMatch(each -> each.reconciler().equals(name) && each.isEmpty())) {
+            return "the change reaches none of its targets; confirm by hand before the deadline";
+        }
+        ReconcilerStatus status = write.service().reconcilers().status(name);
+        if (status.paused() != null) {
+            return "it is " + status.paused();
+        }
+        return status.instance() == null ? "no instance is running; start one before the deadline" : null;
+    }
+
+    private static @Nullable String confirmingReconciler(AdvisedWrite write) {
+        Deadline deadline = write.options().deadline();
+        return deadline == null || !write.hasChange() ? null : deadline.reconciler();
     }
 
     /** An absent target is left out, since its reconciler may excuse it. */

@@ -33,6 +33,7 @@ public enum AdviceCode {
     RENAMES_TARGET("A reconciler sees a rename as a removal and an addition."),
     ROLLOUT_HALTED("A halt of a reconciler can hold the change."),
     FAILING_TARGETS("The confirmation by a reconciler waits for targets that are absent or failing."),
+    IDLE_RECONCILER("The reconciler that is to confirm the commit is paused or stopped, or has no target for it."),
     WEAKENS_SCHEMA("A change of the schema may weaken a rule or a secret, or ends an inheritance."),
     PLAIN_HISTORY("History and backups keep the plain values of a field that becomes a secret."),
     LOCKS_OUT_PROGRAMS("Programs of an earlier release, or with the previous schema, cannot use the new one."),
