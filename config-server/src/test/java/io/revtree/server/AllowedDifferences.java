@@ -87,13 +87,12 @@ final class AllowedDifferences {
 
     /** The exception: a reconciler records a target as a whole, so its state also tells of the hidden nodes and layers of a readable one. */
     static boolean isAboutPartlyHiddenTarget(RequestLine request, TwinState state, Twin twin, RandomRules rules) {
-        return Stream.of("reconciler", "target", "arrival", "overview").anyMatch(request::names)
+        boolean isAboutAll = Stream.of("listreconcilers", "overview", "fleet").anyMatch(request::names)
+                || request.path().endsWith("reconcilers");
+        return (isAboutAll || Stream.of("reconciler", "target", "arrival").anyMatch(request::names))
                 && state.targets().keySet().stream().anyMatch(target -> {
                     String[] parts = target.split("(?=/)", 2);
-                    return (request.names("listreconcilers")
-                                    || request.names("overview")
-                                    || request.path().endsWith("reconcilers")
-                                    || request.toString().contains(parts[0]))
+                    return (isAboutAll || request.toString().contains(parts[0]))
                             && isPartlyHidden(parts[1], twin, rules);
                 });
     }

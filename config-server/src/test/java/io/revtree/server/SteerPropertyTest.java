@@ -160,12 +160,19 @@ class SteerPropertyTest {
             return Objects.requireNonNull(root.reconcilers().status("push").rollouts());
         }
 
-        /** Commits a change that fails to one or two nodes. */
+        /** Commits a change that fails to one or two nodes. The message names only nodes that change, since these decide who reads it. */
         private void commit(ConfigRoot root, int number) {
-            List<String> edited =
+            List<String> picked =
                     List.of(pick(random, nodes), pick(random, nodes)).subList(0, random.nextInt(1, 3));
-            boolean isHidden = edited.stream().allMatch(node -> node.contains(MARKER));
             int vlan = random.nextInt(3) == 0 ? UNHEALTHY_VLAN : REFUSED_VLAN;
+            List<String> edited = picked.stream()
+                    .filter(node -> !node.startsWith("/devices")
+                            || root.get(node, Device.class).getVlan() != vlan)
+                    .toList();
+            if (edited.isEmpty()) {
+                return;
+            }
+            boolean isHidden = edited.stream().allMatch(node -> node.contains(MARKER));
             root.with(CommitOptions.standard().author(isHidden ? MARKER : "ben").message("edit " + edited))
                     .transactVoid(edit -> edited.forEach(node -> {
                         if (node.startsWith("/devices")) {
@@ -174,7 +181,7 @@ class SteerPropertyTest {
                             edit.setField(node, "vendor", node + number);
                         }
                     }));
-            if (isHidden && root.head().commit().author().equals(MARKER)) {
+            if (isHidden) {
                 hiddenCommits.add(root.head().commit().id().toString().substring(0, 12));
             }
         }
