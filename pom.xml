@@ -190,8 +190,9 @@
     <!-- Runs test classes side by side in one JVM. For modules whose tests neither capture the log nor count threads or memory. -->
     <test.parallel>false</test.parallel>
     <!-- A test that hangs fails; properties speak only when they fail. -->
+    <test.timeout.minutes>10</test.timeout.minutes>
     <test.parameters>
-      junit.jupiter.execution.timeout.default = 10 m
+      junit.jupiter.execution.timeout.default = ${test.timeout.minutes} m
       junit.jupiter.execution.timeout.mode = disabled_on_debug
       junit.jupiter.execution.parallel.enabled = ${test.parallel}
       junit.jupiter.execution.parallel.mode.classes.default = concurrent

@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(modules planner servers versions cassandra faults trees publishing keycloak frr ansible jdk26 fuzz compare site release)
+full_parts=(modules planner planner_kinds servers versions cassandra faults trees publishing keycloak frr ansible jdk26 fuzz compare site release)
 container_parts=(tests integration modules servers versions cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -141,9 +141,17 @@ part_modules() {
     verify -Pfull -pl '!:integration-tests,!:archives,!:benchmarks'
 }
 
-# 1.6 million histories, for which the optimizing compiler pays. Within the part above, they would exceed its time limit.
+# five_events METHOD: gives the planner millions of histories, for which the optimizing compiler pays. Each method fills a part's time.
+five_events() {
+    verify -pl config-core -am -Dtest="PlannerExplorationTest#$1" -Drevtree.plan.depth=5 -Dtest.jvm.brief= -Dtest.timeout.minutes=35
+}
+
 part_planner() {
-    verify -pl config-core -am -Dtest='PlannerExplorationTest#everyShort*' -Drevtree.plan.depth=5 -Dtest.jvm.brief=
+    five_events everyShortHistoryKeepsThePromises
+}
+
+part_planner_kinds() {
+    five_events everyShortHistoryWithKindsKeepsThePromises
 }
 
 # Every class that the next parts do not name.

@@ -57,10 +57,20 @@ class PlannerExplorationTest {
                 fleet -> fleet.set(hosts(from, to), field, value));
     }
 
-    /** The system property {@code revtree.plan.depth} sets the number of events. */
     @ParameterizedTest
-    @CsvSource({"1, 0, false", "2, 0, false", "1, 1, false", "1, 0, true", "2, 1, true"})
-    void everyShortHistoryKeepsThePromises(int rings, int tolerance, boolean hasKinds) {
+    @CsvSource({"1, 0", "2, 0", "1, 1"})
+    void everyShortHistoryKeepsThePromises(int rings, int tolerance) {
+        checkEveryHistory(rings, tolerance, /* hasKinds= */ false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 1"})
+    void everyShortHistoryWithKindsKeepsThePromises(int rings, int tolerance) {
+        checkEveryHistory(rings, tolerance, /* hasKinds= */ true);
+    }
+
+    /** The system property {@code revtree.plan.depth} sets the number of events. */
+    private static void checkEveryHistory(int rings, int tolerance, boolean hasKinds) {
         List<Event> events = Stream.concat(EVENTS.stream(), hasKinds ? EVENTS_OF_KINDS.stream() : Stream.empty())
                 .toList();
         int depth = Integer.getInteger("revtree.plan.depth", Rounds.of(16) > 1 ? 4 : 3);
