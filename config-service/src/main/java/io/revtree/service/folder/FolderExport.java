@@ -1,25 +1,18 @@
 package io.revtree.service.folder;
 
 import com.google.protobuf.Message;
-import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
-import io.revtree.folder.FolderReport;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.service.FolderOutcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.Layout.NodeFile;
-import io.revtree.service.request.Choices;
 import io.revtree.service.request.RequestException;
-import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputListener;
-import io.revtree.service.text.Text;
 import io.revtree.service.yaml.YamlEditor;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +25,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One export of a state into a folder. It touches only files whose content differs, and refuses before it touches any. */
 public final class FolderExport {
-
-    private static final int EDITS_NAMED_MAX = 5;
-    private static final String FORCE = "--force to overwrite them";
 
     /**
      * The choices of the user.
@@ -80,11 +69,10 @@ public final class FolderExport {
     private final Path directory;
     private final Options options;
     private final TreeHead head;
-
     private final TreeState state;
-    private final Function<String, TreeState> states;
     private final InputListener listener;
     private final FolderTexts folder;
+    private final ExportChecks checks;
     private final List<String> lostComments = new ArrayList<>();
 
     /** The manifest that the folder has; null if it has none, or a broken one that is replaced. */
@@ -97,14 +85,13 @@ public final class FolderExport {
             TreeState state,
             Function<String, TreeState> states,
             InputListener listener) {
-        this.states = states;
         this.directory = directory;
         this.options = options;
         this.head = head;
-
         this.state = state;
         this.listener = listener;
         this.folder = FolderTexts.readAny(directory, listener);
+        this.checks = new ExportChecks(folder, head, state, states, listener);
         String text = folder.texts().get(Manifest.FILE);
         InputFaults faults = new InputFaults();
         this.old = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
@@ -141,7 +128,7 @@ public final class FolderExport {
         String name = name();
         List<String> patterns = options.patterns.isEmpty() && old != null ? old.patterns() : options.patterns;
         Layout layout = new Layout(state.schema(), spelledAsOnDisk(patterns), old == null ? List.of() : old.longKeys());
-        refuseHiddenParts(name, layout);
+        checks.refuseHiddenParts(name, layout);
         Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, listener);
 
         List<String> spelled = layout.spelledPatterns();
@@ -173,26 +160,18 @@ public final class FolderExport {
         boolean mayRestoreFiles =
                 wanted.size() > kept.size() && old != null && (old.commit() != null || !present.isEmpty());
         if (!options.isForced && (!gone.isEmpty() || unchanged < kept.size() || mayRestoreFiles)) {
-            String remedy = "; correct the files, or add " + FORCE;
             // A plan reads the files by their own patterns, and by the newest schema.
             if (old == null
                     || (isSameFolder
                             && !isOutdated
                             && state.commit().id().equals(head.commit().id())
                             && unreadable.isEmpty())) {
-                unreadable.refuse(folder.folder(), listener, remedy);
-                refuseEdits(files, false);
+                checks.refuseEdits(files, unreadable);
             } else {
-                OlderFiles older = new OlderFiles(folder, old, head.schema(), () -> origins(old), states, listener);
-                FolderFiles all = FolderFiles.of(folder, head.schema(), older, listener, remedy);
-                refuseEdits(all, older.hasRead());
-                refuseEdits(
-                        "in values that a migration drops or cannot convert, in ",
-                        older.edited(),
-                        "change or delete these values there");
+                checks.refuseEditsInOlderFiles(old);
             }
         }
-        boolean keepsCommit = isSameFolder && !isOutdated && gone.isEmpty() && due.isEmpty() && hasBase(files);
+        boolean keepsCommit = isSameFolder && !isOutdated && gone.isEmpty() && due.isEmpty() && checks.hasBase(files);
         if (!keepsCommit) {
             keeper.keep(
                     name,
@@ -226,44 +205,6 @@ public final class FolderExport {
                 .map(file -> folder.shown(file.name()))
                 .toList();
         return new Result(due.size(), gone.size(), unchanged, List.copyOf(lostComments), lostFiles);
-    }
-
-    /**
-     * Refuses patterns that cover nodes which the caller may not read. Their files would be missing beside a commit that has them,
-     * so that the next apply by somebody else would take them for removed.
-     */
-    private void refuseHiddenParts(String name, Layout layout) {
-        if (!TreeState.isPartial(state.commit())) {
-            return;
-        }
-        try {
-            FolderOutcome _ = plan(new Folder(name, layout.patterns.patterns(), null, Map.of()), compared -> {});
-        } catch (ConfigException e) {
-            if (RequestException.isForbidden(e)) { // rights are judged first; the rest of this plan means nothing
-                throw e;
-            }
-        }
-    }
-
-    /** Returns the commit of the folder's base, and that of its export. */
-    private List<String> origins(Manifest manifest) {
-        String exported = manifest.commit();
-        CommitId base = null;
-        try {
-            Folder empty = new Folder(
-                    manifest.name(),
-                    canonical(manifest.patterns()),
-                    exported == null ? null : CommitId.parse(exported),
-                    Map.of(),
-                    canonical(manifest.exportedPatterns()));
-            base = plan(empty, compared -> {}).report().baseCommit();
-        } catch (ConfigException e) {
-            // The base is not known, or the caller may not see it.
-        }
-        return Stream.of(Objects.toString(base, null), exported)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
     }
 
     private List<String> canonical(List<String> patterns) {
@@ -315,68 +256,6 @@ public final class FolderExport {
         Map<String, NodeFile> files = layout.filesOf(names, folder, faults);
         faults.refuse(folder.folder(), listener, "; nothing was exported");
         return files;
-    }
-
-    /**
-     * Refuses files whose plan has changes, conflicts or removals. Any other difference from the tree is drift, which an export is meant to take.
-     *
-     * @param isMigrated whether the schema was migrated. An apply may then demand an export first, so the remedy must not be to apply
-     */
-    private void refuseEdits(FolderFiles files, boolean isMigrated) {
-        FolderOutcome plan;
-        try {
-            plan = plan(files);
-        } catch (ConfigException e) {
-            throw new InputException(
-                    folder.folder() + " has files that differ from the tree, perhaps by edits; add " + FORCE
-                            + ". Its plan fails: " + e.getMessage(),
-                    e);
-        }
-        List<String> edited = Stream.concat(
-                        plan.outcome().changes().shown().stream().map(change -> change.path()),
-                        plan.outcome().conflicts().stream().map(conflict -> conflict.path()))
-                .map(path -> Objects.requireNonNullElse(files.fileOf(path), path))
-                .distinct()
-                .toList();
-        String redo =
-                "set the edits aside, as with git stash, export, and make them again in the form of the migrated schema";
-        refuseEdits("in ", edited, isMigrated ? redo : "apply the files first");
-        refuseEdits(
-                "the deleted files of ",
-                plan.report().removals(),
-                isMigrated ? redo : "apply the files with --prune first");
-    }
-
-    private void refuseEdits(String kind, List<String> places, String remedy) {
-        if (!places.isEmpty()) {
-            throw new InputException(folder.folder() + " has edits that were not applied, " + kind
-                    + places.stream().limit(EDITS_NAMED_MAX).map(Text::plain).collect(Collectors.joining(", "))
-                    + (places.size() > EDITS_NAMED_MAX ? " and more" : "") + "; " + remedy + ", or add " + FORCE);
-        }
-    }
-
-    /** Returns whether files that equal the tree equal their base too, so that a newer commit would only make Git dirty. */
-    private boolean hasBase(FolderFiles files) {
-        Manifest manifest = files.manifest();
-        if (state.commit().id().toString().equals(manifest.commit())
-                && manifest.exportedPatterns().equals(manifest.patterns())) {
-            return true;
-        }
-        try {
-            FolderReport report = plan(files).report();
-            return report.base() != FolderReport.Base.NONE && !report.isEdited();
-        } catch (ConfigException e) {
-            return false; // the new commit is a right base in any case
-        }
-    }
-
-    private FolderOutcome plan(FolderFiles files) {
-        return plan(files.folder(), listener.steps().apply("compared"));
-    }
-
-    private FolderOutcome plan(Folder content, IntConsumer progress) {
-        WriteOptions dryRun = WriteOptions.dryRun(Choices.NONE, 1_000);
-        return head.plan(content, ApplyOptions.STANDARD, dryRun, progress);
     }
 
     /** Writes the files that are due, and returns the names of all files. */
