@@ -14,6 +14,7 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.scenarios.Hazard.Folder;
 import io.revtree.scenarios.Hazard.Input;
 import io.revtree.scenarios.Hazard.Request;
+import io.revtree.service.access.Grant;
 import io.revtree.service.request.AdviceCode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -183,6 +184,22 @@ class HazardTest {
                 stage.administer("resume", "push");
             }
             assertThat(adviceFor.apply(ofTarget)).contains("no instance is running", "[idle-reconciler]");
+        }
+    }
+
+    @Test
+    void aCallerWithHiddenTargetsIsNotToldThatTheCommitReachesNone() {
+        try (Stage stage = start.copy(UnaryOperator.identity())) {
+            stage.reconcile("push", "/hosts/*/ports/*", "");
+            stage.access(caller -> List.of(Grant.writing(caller.name().equals("anna") ? "/hosts/c/**" : "/**")));
+            stage.awaitKeeper();
+            String[] edit =
+                    "set /hosts/c note=new --confirm-within=1h --confirm-when-applied=push --dry-run".split(" ");
+
+            assertThat(stage.serverShell("ben").run(edit).err()).contains("reaches none of its targets");
+            assertThat(stage.serverShell("anna").run(edit).err())
+                    .contains("no instance is running")
+                    .doesNotContain("reaches none");
         }
     }
 
