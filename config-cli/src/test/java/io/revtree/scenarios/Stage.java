@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
@@ -274,6 +275,10 @@ final class Stage implements AutoCloseable {
     /** Opens the tree as a program does. */
     ConfigRoot open() {
         return ConfigRoot.load(store);
+    }
+
+    ConfigRoot open(ConfigObserver observer) {
+        return ConfigRoot.builder(store).observer(observer).load();
     }
 
     ConfigRoot openWithKey() {

@@ -1,5 +1,6 @@
 package io.revtree.service.advice;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
@@ -10,12 +11,14 @@ import io.revtree.Schema;
 import io.revtree.folder.FolderStatus;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.Reach;
+import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.access.Permit;
 import io.revtree.service.filter.ReadFilter;
+import io.revtree.service.request.Edit;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.review.ProposalBranches;
@@ -73,6 +76,11 @@ public final class AdvisedWrite {
     /** Returns the schema on which the write began. Unlike the states, it costs no read. */
     Schema schema() {
         return schema;
+    }
+
+    /** Returns the type of the nodes that an edit names by its path or pattern. Unlike the states, it costs no read. */
+    Descriptor typeOf(Edit edit) {
+        return intent.where() == null ? head.place(edit.path()).type() : head.typeOf(edit.path());
     }
 
     String author() {
@@ -177,9 +185,17 @@ public final class AdvisedWrite {
     /** Returns the changes whose layers are looked up. */
     List<ConfigChange> firstChanges() {
         if (firstChanges == null) {
-            firstChanges = writesValues() ? diff().changes(LayerLookup.NODES_MAX) : List.of();
+            firstChanges = writesValues() ? changes(LayerLookup.NODES_MAX) : List.of();
         }
         return firstChanges;
+    }
+
+    /** The diff of a commit is read from the store, so the changes in its outcome are taken if they are complete. */
+    private List<ConfigChange> changes(int max) {
+        FirstChanges known = outcome.changes();
+        return outcome.isCommitted() && known.count() > 0 && known.shown().size() == known.count()
+                ? known.page(0, max).shown()
+                : diff().changes(max);
     }
 
     /** Returns the first nodes of an edit: that of its path, or those that its pattern selects. */

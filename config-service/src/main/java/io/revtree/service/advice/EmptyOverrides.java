@@ -1,6 +1,5 @@
 package io.revtree.service.advice;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.FieldPath;
 import io.revtree.internal.bridge.Heirs;
 import io.revtree.internal.bridge.Heritage;
@@ -31,10 +30,8 @@ final class EmptyOverrides {
         EmptyLists lists = new EmptyLists(write.schema());
         for (Edit edit : write.intent().edits()) {
             if (edit instanceof Edit.Update update) {
-                Descriptor type = write.intent().where() == null
-                        ? write.after().place(edit.path()).type()
-                        : write.before().typeOf(edit.path());
-                lists.addPatch(update.patch(), type, () -> write.nodesOf(edit.path(), LayerLookup.NODES_MAX));
+                lists.addPatch(
+                        update.patch(), write.typeOf(edit), () -> write.nodesOf(edit.path(), LayerLookup.NODES_MAX));
             }
         }
         write.firstChanges().forEach(lists::addChange);

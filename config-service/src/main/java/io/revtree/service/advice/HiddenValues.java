@@ -42,7 +42,7 @@ record HiddenValues(TreeState state, boolean appends) {
             return Stream.empty();
         }
         boolean appends = write.intent().edits().stream().anyMatch(HiddenValues::appends);
-        return write.firstChanges().stream().flatMap(change -> new HiddenValues(write.before(), appends).of(change));
+        return write.firstChanges().stream().flatMap(change -> of(change, write, appends));
     }
 
     /** An imported export of effective values changes no device, but cuts every heir off from its layers. */
@@ -89,14 +89,18 @@ record HiddenValues(TreeState state, boolean appends) {
                                 && assigned.assignments().stream().anyMatch(each -> each.contains("[+]"))));
     }
 
-    /** Returns the advice for one change. There is none for a writer who may not read the layers. */
-    private Stream<Advice> of(ConfigChange change) {
+    /** Returns the advice for one change. The state is read only if the change can hide a value. */
+    private static Stream<Advice> of(ConfigChange change, AdvisedWrite write, boolean appends) {
         Message before = change.before();
         Message after = change.after();
         if (change.kind() != ChangeKind.UPDATE || before == null || after == null || !mayHide(before, after)) {
             return Stream.empty();
         }
-        String path = change.path();
+        return new HiddenValues(write.before(), appends).ofUpdate(change.path(), before, after);
+    }
+
+    /** There is no advice for a writer who may not read the layers. */
+    private Stream<Advice> ofUpdate(String path, Message before, Message after) {
         List<Advice> own = advice(path, before, after, offered(path, null), "the node loses ")
                 .toList();
         return own.isEmpty() ? advice(path, before, after, offeredToHeirs(path), "its heirs lose ") : own.stream();
