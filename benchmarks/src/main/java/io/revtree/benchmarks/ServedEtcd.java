@@ -106,7 +106,6 @@ public class ServedEtcd extends SideBySide {
         folder = FreshStore.newFolder();
         engine = EngineStore.open(etcd);
         run("demo", folder.resolve("demo").toString());
-        run("schema", "--no-rules", "--store", "rocksdb:" + folder.resolve("demo/store"));
         run("copy", "--from", "rocksdb:" + folder.resolve("demo/store"), "--to", engine.url());
     }
 
