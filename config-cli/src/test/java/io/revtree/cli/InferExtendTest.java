@@ -395,6 +395,17 @@ class InferExtendTest {
     }
 
     @Test
+    void anIntegerThatAStoredDoubleRoundsIsNamed() {
+        file("in/a.yaml", "{ratio: 0.5, scale: 1.0, exact: 0.5}");
+        shell.adopt("in");
+        file("later/in/b.yaml", "{ratio: 112233445566778899, scale: -112233445566778899, exact: 10000000000000000}");
+
+        assertThat(shell.run("revtree import later/in /in").err())
+                .contains("ratio loses digits", "scale loses digits")
+                .doesNotContain("exact loses");
+    }
+
+    @Test
     void aMigrationThatChangesAStoredSpellingIsNamed() {
         file("in/a.yaml", "{ratio: 1.0, count: 1}");
         shell.adopt("in");

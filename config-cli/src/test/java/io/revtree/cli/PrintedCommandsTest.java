@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrintedCommandsTest {
     private static final String LONG = "112233445566778899";
     private static final String IMPORT = "revtree import later/in /in --extend";
+    private static final Pattern REFUSED_BY_FREE_JSON = Pattern.compile("\\b(010|\\d{17,})\\b");
 
     @TempDir
     private Path folder;
@@ -141,6 +143,20 @@ class PrintedCommandsTest {
         assertThat(shell.run("revtree infer in").err()).containsPattern("once .* quotes.*:\n  revtree import");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"010", LONG})
+    void aRepeatedImportThatWouldBeRefusedHasItsCondition(String value) {
+        load("x: 1.0", "x: " + value);
+
+        Result advice = shell.follow(shell.attempt(IMPORT));
+
+        assertThat(advice.err()).containsPattern("repeat the import once .* have quotes");
+        assertThat(shell.attempt(IMPORT).err()).containsPattern("b.yaml:1:4: .*quotes");
+        shell.revtree.file("later/in/b.yaml", "x: '" + value + "'");
+        shell.run(IMPORT);
+        assertThat(shell.exported("/in/b")).hasToString("{\"x\":\"" + value + "\"}");
+    }
+
     @Test
     void aProtectedMigrationIsProposedAndLandsWhileReconcilersPause() throws IOException {
         load("x: 1", "x: none");
@@ -245,9 +261,20 @@ class PrintedCommandsTest {
         long seed = Long.getLong("revtree.seed", 1);
         Random random = new Random(seed * 3 + round);
         long forms = random.nextLong();
-        load(document(new Random(forms), random), document(new Random(forms), random));
+        String first = document(new Random(forms), random);
+        load(first, withNeededQuotes(document(new Random(forms), random), first));
 
         assertThatCode(() -> importAsAdvised(IMPORT)).as("seed %s", seed).doesNotThrowAnyException();
+    }
+
+    /** Quotes the values that meet a stored {@code 1.0} and that free JSON refuses. No other type can follow that of such a field. */
+    private static String withNeededQuotes(String later, String first) {
+        List<String> stored = first.lines().toList();
+        return later.lines()
+                .map(line -> stored.contains(REFUSED_BY_FREE_JSON.matcher(line).replaceAll("1.0"))
+                        ? REFUSED_BY_FREE_JSON.matcher(line).replaceAll("'$0'")
+                        : line)
+                .collect(Collectors.joining("\n"));
     }
 
     /** Returns a document whose members have the forms of those in another one, with other scalars and spellings. */

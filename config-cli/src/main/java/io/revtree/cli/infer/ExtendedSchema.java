@@ -7,6 +7,7 @@ import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.proto.SchemaText;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.text.Text;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,18 @@ public final class ExtendedSchema {
     /** Returns whether a key or another field gives up its name, for which the next extension adds a field. */
     boolean renames() {
         return has(InferenceNote.RENAMED_KEY) || has(InferenceNote.RENAMED_FIELD) || has(InferenceNote.RENAMED_LATER);
+    }
+
+    /** Returns the corrections without which even the new schema refuses the input, such as "once the keys are corrected". */
+    public List<String> importConditions() {
+        List<String> conditions = new ArrayList<>();
+        if (has(InferenceNote.NEEDS_QUOTES)) {
+            conditions.add("once the ambiguous values and very long numbers in free JSON have quotes");
+        }
+        if (has(InferenceNote.NARROW_KEY)) {
+            conditions.add("once the keys are corrected");
+        }
+        return conditions;
     }
 
     boolean needsFirstKey() {

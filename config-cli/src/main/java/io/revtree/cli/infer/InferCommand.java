@@ -135,12 +135,7 @@ public final class InferCommand extends ServiceCommand {
         if (schema.renames()) {
             next.add("schema --schema " + next.addInference(schema));
         }
-        if (schema.has(InferenceNote.NEEDS_QUOTES)) {
-            next.given("once the ambiguous values and very long numbers in free JSON have quotes");
-        }
-        if (schema.has(InferenceNote.NARROW_KEY)) {
-            next.given("once the keys are corrected");
-        }
+        schema.importConditions().forEach(next::given);
         addImports(schema, next);
         next.print();
     }

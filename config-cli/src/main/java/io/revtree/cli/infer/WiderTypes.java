@@ -84,7 +84,7 @@ enum WiderTypes {
             return InferredType.VALUE;
         }
         if (type.equals(InferredType.DOUBLE_VALUE)) {
-            return reads(shape, ValueTrait.NUMBER) ? type : InferredType.VALUE;
+            return fitsDouble(shape) ? type : InferredType.VALUE; // no migration converts it to a string
         }
         if (type.equals(InferredType.LIST_VALUE)) {
             return shape.hasAtMost(ValueTrait.LIST) ? type : InferredType.VALUE;
@@ -106,10 +106,13 @@ enum WiderTypes {
                         ? type
                         : mixed(shape);
             case BOOLEAN -> reads(shape, ValueTrait.BOOL) ? type : mixed(shape);
-            case FLOAT, DOUBLE ->
-                reads(shape, ValueTrait.NUMBER) && !shape.has(ValueTrait.BEYOND_DOUBLE) ? type : mixed(shape);
+            case FLOAT, DOUBLE -> fitsDouble(shape) ? type : mixed(shape);
             case INT, LONG -> integer(type, shape);
         };
+    }
+
+    private boolean fitsDouble(DataShape shape) {
+        return reads(shape, ValueTrait.NUMBER) && !shape.has(ValueTrait.BEYOND_DOUBLE);
     }
 
     private String integer(String type, DataShape shape) {

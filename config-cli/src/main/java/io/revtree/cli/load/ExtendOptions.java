@@ -69,8 +69,10 @@ final class ExtendOptions {
         extended.printNotes(terminal);
         if (extended.needsMigration()) {
             migration.accept(extended);
+            String conditions = String.join(", and ", extended.importConditions());
             throw new CommandFault(
-                    "a stored field must change first, and nothing was committed; run the commands above, and repeat the import");
+                    "a stored field must change first, and nothing was committed; run the commands above, and repeat the import"
+                            + (conditions.isEmpty() ? "" : " " + conditions));
         }
         if (!extended.isChanged()) {
             return null;

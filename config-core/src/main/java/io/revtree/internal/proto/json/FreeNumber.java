@@ -32,10 +32,15 @@ final class FreeNumber {
         if (!Double.isFinite(number) || Scalars.isUnderflow(text, number)) {
             throw refused(json, "is out of range for free JSON, whose numbers are doubles");
         }
-        if (Math.abs(number) >= WHOLE_MAX && !isFormOf(text, number)) {
+        if (losesDigits(text, number)) {
             throw refused(json, "has too many digits for free JSON, whose numbers are doubles");
         }
         return number;
+    }
+
+    /** Returns whether a finite double lacks digits that its text has before the decimal point. */
+    static boolean losesDigits(String text, double number) {
+        return Math.abs(number) >= WHOLE_MAX && !isFormOf(text, number);
     }
 
     private static UnfitJsonException refused(JsonElement json, String problem) {

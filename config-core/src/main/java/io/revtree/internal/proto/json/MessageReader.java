@@ -291,12 +291,12 @@ final class MessageReader {
     }
 
     private Object value(FieldDescriptor field, JsonElement json, Message.Builder owner) {
+        if (altered != null && json instanceof JsonPrimitive scalar) {
+            noteAltered(field, PlainReading.effect(field, scalar));
+        }
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             if (whole) {
                 NumberTexts.refuseLoss(field, json);
-            }
-            if (altered != null && json instanceof JsonPrimitive scalar) {
-                noteAltered(field, PlainReading.effect(field, scalar));
             }
             return isNull(field, json) ? field.getEnumType().findValueByNumber(0) : Scalars.value(field, json);
         }

@@ -16,6 +16,9 @@ final class PlainReading {
 
     private static final Pattern NO = Pattern.compile("[Nn]o|[Oo]ff");
 
+    /** A double holds every shorter integer exactly. A longer one may be out of its range. */
+    private static final Pattern LONG_INTEGER = Pattern.compile("-?[1-9]\\d{15,307}");
+
     private static final String LOSES_QUOTES = "loses its quotes";
 
     private PlainReading() {}
@@ -38,7 +41,7 @@ final class PlainReading {
                 : NO.matcher(word).matches() ? new JsonPrimitive(false) : json;
     }
 
-    /** Returns how the native form of a field differs from a scalar in its type or its final zero; null if it does not. */
+    /** Returns how the native form of a field differs from a scalar in its type or its digits; null if it does not. */
     static @Nullable String effect(FieldDescriptor field, JsonPrimitive json) {
         return switch (field.getJavaType()) {
             case STRING -> {
@@ -48,11 +51,20 @@ final class PlainReading {
                 yield !differs ? null : json.isString() ? LOSES_QUOTES : "gets quotes";
             }
             case INT, LONG, BOOLEAN -> json.isString() ? LOSES_QUOTES : null;
-            case FLOAT, DOUBLE ->
-                json.isString()
-                        ? LOSES_QUOTES
-                        : NumberTexts.hasFinalZero(json.getAsString()) ? "loses its final zero" : null;
-            case BYTE_STRING, ENUM, MESSAGE -> null;
+            case FLOAT, DOUBLE -> effectOfDouble(json);
+            case MESSAGE ->
+                field.getMessageType().getFullName().equals("google.protobuf.DoubleValue")
+                        ? effectOfDouble(json)
+                        : null;
+            case BYTE_STRING, ENUM -> null;
         };
+    }
+
+    private static @Nullable String effectOfDouble(JsonPrimitive json) {
+        String text = json.getAsString();
+        if (LONG_INTEGER.matcher(text).matches() && FreeNumber.losesDigits(text, Double.parseDouble(text))) {
+            return "loses digits";
+        }
+        return json.isString() ? LOSES_QUOTES : NumberTexts.hasFinalZero(text) ? "loses its final zero" : null;
     }
 }
