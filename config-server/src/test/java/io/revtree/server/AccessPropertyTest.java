@@ -236,7 +236,7 @@ class AccessPropertyTest {
             }
             mayDiffer |= AllowedDifferences.isRefusalByHiddenNodes(request, answer, rules)
                     || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, twin, rules);
-            hasHiddenReach |= AllowedDifferences.mayReachByHiddenPart(answer, before, twin, rules);
+            hasHiddenReach |= AllowedDifferences.mayReachByHiddenPart(request, answer, before, twin, rules);
             hasHiddenHeirs |= AllowedDifferences.isAboutProposalWithHiddenHeirs(request, before, twin, rules);
         }
         mayDiffer |= hasHiddenHeirs

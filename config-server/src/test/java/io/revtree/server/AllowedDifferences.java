@@ -97,9 +97,11 @@ final class AllowedDifferences {
                 });
     }
 
-    /** The exception: the hidden part of a proposal can reach such a target, which its review then counts. */
-    static boolean mayReachByHiddenPart(Answer answer, TwinState state, Twin twin, RandomRules rules) {
-        return answer.text().contains("\"has_hidden\":true")
+    /** The exception: a proposal can reach such a target by a hidden change or a hidden heir, and its review then counts the target. */
+    static boolean mayReachByHiddenPart(
+            RequestLine request, Answer answer, TwinState state, Twin twin, RandomRules rules) {
+        return (answer.text().contains("\"has_hidden\":true")
+                        || isAboutProposalWithHiddenHeirs(request, state, twin, rules))
                 && state.targets().keySet().stream()
                         .anyMatch(target -> isPartlyHidden(target.substring(target.indexOf('/')), twin, rules));
     }
