@@ -92,6 +92,9 @@ final class StarvingProgram {
     }
 
     private void whileTheHeapIsFull(Random random, int rounds) {
+        // A lambda or class whose first use runs out of heap stays unusable for the life of the JVM.
+        add(100);
+        add(50_000);
         for (int round = 0; round < rounds; round++) {
             int pieces = random.nextInt(12);
             fillHeap(pieces);
