@@ -70,6 +70,9 @@ final class Device {
     private long highestNumber;
     private @Nullable ReconcilerExemption causeToRepeat;
 
+    /** True if the records may have an open removal whose instance was gone before it called the driver. */
+    private boolean mayHaveUnsentRemoval;
+
     Device(String path, boolean fences, long timeoutNanos, Scheduler scheduler) {
         this.path = path;
         this.fences = fences;
@@ -114,6 +117,7 @@ final class Device {
             }
         }
         calls.add(call);
+        mayHaveUnsentRemoval = false;
     }
 
     /** Returns false if the device refuses the call for its number. */
@@ -132,6 +136,14 @@ final class Device {
         causeToRepeat = cause;
     }
 
+    /** Notes that a new holder of the lease finds an attempt for this device in the records, after so many commits. */
+    void noteTakeover(int commits, IntPredicate removes) {
+        Call last = lastCall();
+        mayHaveUnsentRemoval =
+                last != null && IntStream.range(last.commit + 1, commits).anyMatch(removes);
+        allowRepeat(ReconcilerExemption.REPEAT_AFTER_TAKEOVER);
+    }
+
     /** Marks the last call as applied if its commit passes a test. */
     void noteApplied(IntPredicate isApplied) {
         Call last = lastCall();
@@ -145,8 +157,8 @@ final class Device {
     }
 
     /**
-     * Returns whether the removal of another device has just ended or gives way to a new node, and this one was added after that one's
-     * last state.
+     * Returns whether the removal of another device has just ended, gives way to a new node or is only recorded, and this one was
+     * added after that one's last state.
      *
      * @param added the last commit that added the node of this device, which may have had no removal before
      * @param otherAdded the same for the other device
@@ -171,7 +183,7 @@ final class Device {
                 lastState = call.commit;
             }
         }
-        return false;
+        return other != this && other.mayHaveUnsentRemoval && (added > lastState || isAddedAfter(lastState));
     }
 
     private boolean isAddedAfter(int commit) {

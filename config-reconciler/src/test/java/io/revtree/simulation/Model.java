@@ -214,7 +214,8 @@ final class Model {
     void takenOver() {
         pending.values().stream()
                 .filter(target -> target.attempts() > 0)
-                .forEach(target -> device(target.path()).allowRepeat(ReconcilerExemption.REPEAT_AFTER_TAKEOVER));
+                .map(target -> device(target.path()))
+                .forEach(device -> device.noteTakeover(commits.size(), removes(device)));
     }
 
     /** Notes a write of the records without an answer or without the lease, which may record calls that never start. */
