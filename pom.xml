@@ -201,11 +201,10 @@
     <!-- Fuzz targets only go through their corpus, unless JAZZER_FUZZ is set: docs/maintainers/testing.md. -->
     <revtree.fuzz>2m</revtree.fuzz>
     <fuzz.instrument>false</fuzz.instrument>
-    <!--
-      Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. The serial collector
-      must leave no dead objects in place, because some tests measure the heap.
-    -->
-    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</test.jvm.brief>
+    <!-- The collector must leave no dead objects in place, because some tests measure the heap. -->
+    <test.jvm.collector>-XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</test.jvm.collector>
+    <!-- Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. -->
+    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.jvm.collector}</test.jvm.brief>
     <!-- For tests that need that compiler. With its usual inlining, compiling takes half of their processor time. -->
     <test.jvm.optimized>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50</test.jvm.optimized>
     <test.jvm.base>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>

@@ -218,4 +218,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- In these tiers the simulations run for minutes, so the optimizing compiler pays. -->
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.jvm.brief>${test.jvm.optimized} ${test.jvm.collector}</test.jvm.brief>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <test.jvm.brief>${test.jvm.optimized} ${test.jvm.collector}</test.jvm.brief>
+      </properties>
+    </profile>
+  </profiles>
 </project>
