@@ -66,7 +66,7 @@ class StartScriptIT {
             assertThat(archive.resolveSibling("revtree.jar.jsa.new"))
                     .as("the work of the first call")
                     .doesNotExist();
-            printVersion("");
+            printVersionWithoutNice();
             while (Files.notExists(archive) || Files.exists(archive.resolveSibling("revtree.jar.jsa.new"))) {
                 WatchKey change = changes.poll(9, TimeUnit.MINUTES);
                 assertThat(change).as("the archive is made").isNotNull();
@@ -75,6 +75,22 @@ class StartScriptIT {
         }
         copy(archive, folder.resolve("archive"));
         copy(list, folder.resolve("list"));
+    }
+
+    /** Beside other tests, a process of low priority can wait many minutes for the half minute that the archive takes. */
+    private static void printVersionWithoutNice() throws Exception {
+        Path tools = Files.createDirectory(folder.resolve("tools"));
+        Path nice = Files.writeString(tools.resolve("nice"), "#!/bin/sh\nexec \"$@\"\n");
+        assertThat(nice.toFile().setExecutable(true)).isTrue();
+        ProgramRun.of(
+                        folder,
+                        List.of("./revtree", "--version"),
+                        Map.of(
+                                "JAVA_HOME",
+                                System.getProperty("java.home"),
+                                "PATH",
+                                tools + ":" + System.getenv("PATH")))
+                .succeeds();
     }
 
     @BeforeEach
