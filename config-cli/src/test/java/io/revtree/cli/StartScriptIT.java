@@ -57,6 +57,7 @@ class StartScriptIT {
         Files.createDirectories(jar.getParent());
         Files.createSymbolicLink(jar, Path.of("target", "revtree.jar").toAbsolutePath());
         copyScripts(folder);
+        replaceNice();
         archive = folder.resolve(JAR + ".jsa");
         list = folder.resolve(JAR + ".jsa.files");
         try (WatchService changes = folder.getFileSystem().newWatchService()) {
@@ -66,7 +67,7 @@ class StartScriptIT {
             assertThat(archive.resolveSibling("revtree.jar.jsa.new"))
                     .as("the work of the first call")
                     .doesNotExist();
-            printVersionWithoutNice();
+            printVersion("");
             while (Files.notExists(archive) || Files.exists(archive.resolveSibling("revtree.jar.jsa.new"))) {
                 WatchKey change = changes.poll(9, TimeUnit.MINUTES);
                 assertThat(change).as("the archive is made").isNotNull();
@@ -78,19 +79,10 @@ class StartScriptIT {
     }
 
     /** Beside other tests, a process of low priority can wait many minutes for the half minute that the archive takes. */
-    private static void printVersionWithoutNice() throws Exception {
+    private static void replaceNice() throws IOException {
         Path tools = Files.createDirectory(folder.resolve("tools"));
         Path nice = Files.writeString(tools.resolve("nice"), "#!/bin/sh\nexec \"$@\"\n");
         assertThat(nice.toFile().setExecutable(true)).isTrue();
-        ProgramRun.of(
-                        folder,
-                        List.of("./revtree", "--version"),
-                        Map.of(
-                                "JAVA_HOME",
-                                System.getProperty("java.home"),
-                                "PATH",
-                                tools + ":" + System.getenv("PATH")))
-                .succeeds();
     }
 
     @BeforeEach
@@ -119,7 +111,13 @@ class StartScriptIT {
         ProgramRun run = ProgramRun.of(
                 folder,
                 List.of("./revtree", "--version"),
-                Map.of("JAVA_HOME", System.getProperty("java.home"), "REVTREE_JAVA_OPTS", javaOptions));
+                Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "REVTREE_JAVA_OPTS",
+                        javaOptions,
+                        "PATH",
+                        folder.resolve("tools") + ":" + System.getenv("PATH")));
         assertThat(run.succeeds().out()).matches("revtree \\d+\\.\\d+\\.\\d+\\S*\n");
     }
 
