@@ -17,6 +17,11 @@ rules:
   - who: ["token:checker"]
     read: *all
     approve: ["/vlans/700"]
+  - who: ["token:nina"]
+    read: ["/vlans/**", "/devices/**"]
+    propose: ["/vlans/**"]
+    extend: true
+    steer: [kinds]
   - &guest
     who: ["user:corp/uma"]
     read: ["/limits"]

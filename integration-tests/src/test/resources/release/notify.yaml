@@ -3,7 +3,7 @@ receivers:
   program:
     url-file: program.url
     secret: whsec_c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0
-    events: [commit, proposal, comment, rollback, halt, brake]
+    events: [commit, proposal, ready, comment, rollback, halt, brake]
     paths: ["/cables/**"]
     paths-for: [commit, comment]
   chat:

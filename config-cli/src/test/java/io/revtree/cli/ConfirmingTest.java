@@ -111,7 +111,7 @@ class ConfirmingTest {
 
     @Test
     void everyCommandThatCommitsTakesADeadline() {
-        Set<String> uses = CommandModel.ofThisBuild().keySet();
+        Set<String> uses = CommandModel.options();
         List<String> commands = uses.stream()
                 .filter(use -> use.endsWith(" --dry-run") || use.endsWith(" -m"))
                 .map(use -> use.substring(0, use.indexOf(' ')))

@@ -36,7 +36,7 @@ class EarlierNotificationsTest {
         assertThat(deliver(release, recorded.size(), folder))
                 .zipSatisfy(
                         recorded,
-                        (now, before) -> assertThat(Transcript.isKept(JsonParser.parseString(before), now))
+                        (now, before) -> assertThat(EarlierRelease.isKept(JsonParser.parseString(before), now))
                                 .as("%s%nis now%n%s", before, now)
                                 .isTrue());
     }

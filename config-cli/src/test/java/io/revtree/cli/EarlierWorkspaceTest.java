@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the folders, plans, keys, drivers and scripts of an earlier release still work. */
+/** Tests that the folders, plans, keys and other files that an earlier release has written still work. */
 @DisabledOnOs(OS.WINDOWS)
 class EarlierWorkspaceTest {
 
@@ -33,7 +33,7 @@ class EarlierWorkspaceTest {
             for (String line : Files.readAllLines(release.folder().resolve("script.txt"))) {
                 JsonObject before = JsonParser.parseString(line).getAsJsonObject();
                 JsonObject now = script.run(before.get("line").getAsString());
-                assertThat(Transcript.isKept(before, now))
+                assertThat(EarlierRelease.isKept(before, now))
                         .as("%s%nis now%n%s", before, now)
                         .isTrue();
             }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Records the command line of a release. It runs only on request, as {@code integration-tests/releases/README.md} describes. */
 class ReleaseRecorder {
 
-    /** The events that wait in the saved tree: a commit, seven of proposals, a comment, a rollback, two halts, and two brakes twice. */
-    private static final int NOTIFICATIONS = 16;
+    /** The events that wait in the saved tree: a commit, eight of proposals, two comments, a rollback, two halts, and two brakes twice. */
+    private static final int NOTIFICATIONS = 18;
 
     @TempDir
     private Path folder;
@@ -44,20 +44,5 @@ class ReleaseRecorder {
             }
             Files.write(release.folder().resolve("script.txt"), lines);
         }
-    }
-
-    @Test
-    void recordsTheCommandLine() throws IOException {
-        Files.write(
-                release.folder().resolve("commands.txt"),
-                CommandModel.ofThisBuild().entrySet().stream()
-                        .map(use -> use.getKey() + ": " + use.getValue())
-                        .toList());
-        CommandLineRun revtree = release.onItsTree(folder);
-        Files.write(
-                release.folder().resolve("output.txt"),
-                Transcript.COMMANDS.stream()
-                        .map(command -> Transcript.run(revtree, command).toString())
-                        .toList());
     }
 }

@@ -110,8 +110,6 @@ final class Workspace {
         succeed("export --dir ./shared --split /profiles/* --format json");
         replace("shared/profiles/guest.json", "\"vlan\": 20", "\"vlan\": 21");
 
-        revtree.file("profiles.csv", "Name;VLAN;Remark\nlab;50;new\nstaff;60;\n");
-
         // The schema of this store has the spelling of existing files.
         revtree.file("hosts/h1.yaml", "host-name: one\nmaxSize: 9007199254740993\nntp: [a, b]\n");
         revtree.file("inferred.proto", succeed("infer ./hosts").out());
@@ -119,6 +117,9 @@ final class Workspace {
         succeed("import ./hosts /hosts -m import --store rocksdb:./inferred");
 
         createFleet();
+        createFileForms();
+        succeed("token ci --expires 36500d --tokens ./saved-tokens");
+        succeed("token ci --keep-old 36500d --tokens ./saved-tokens");
 
         keepEdit("/dns", "s/lab.example/kept.example/", "kept.json");
         keepEdit("/switches/a", "s/revtree:sealed:[^\"]*/from-an-editor/", "locked.json");
@@ -143,6 +144,16 @@ final class Workspace {
         revtree.file(
                 "later/h3.yaml",
                 "groups: [web]\npin: '4711'\nsession_token: none\nlabels: {rack: r1}\nusers: [{login: ann}]\n");
+    }
+
+    /** Creates a store and an exported folder with a file that is a list, and one that has two documents. */
+    private void createFileForms() {
+        revtree.file("roles/tasks/main.yaml", "- {name: install, mode: 0644}\n- {name: start}\n");
+        revtree.file("roles/apps/shop.yaml", "port: 8080\n---\nport: 8081\nprofile: test\n");
+        revtree.file("roles.proto", succeed("infer ./roles/tasks ./roles/apps").out());
+        succeed("init --schema ./roles.proto --root config.Root --store rocksdb:./forms");
+        succeed("import ./roles -m import --store rocksdb:./forms");
+        succeed("export --dir ./plays --split /tasks/* --split /apps/* --store rocksdb:./forms");
     }
 
     private void keepEdit(String path, String substitution, String name) throws IOException {

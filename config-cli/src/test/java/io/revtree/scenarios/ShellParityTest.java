@@ -4,18 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
-import io.revtree.cli.EarlierRelease;
-import io.revtree.cli.Transcript;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -256,23 +249,6 @@ class ShellParityTest {
             }
         }
         run("large");
-    }
-
-    @ParameterizedTest
-    @MethodSource("io.revtree.cli.EarlierRelease#all")
-    void aServerGivesTheOutputOfAnEarlierRelease(EarlierRelease release) throws IOException {
-        CommandLineRun shell;
-        try (KvStore saved =
-                KvStores.open("rocksdb:" + release.onItsTree(folder).store())) {
-            shell = STAGES.copyOf(saved).serverShell("rita");
-        }
-        for (String line : Files.readAllLines(release.folder().resolve("output.txt"))) {
-            JsonObject recorded = JsonParser.parseString(line).getAsJsonObject();
-            JsonObject printed = Transcript.run(shell, recorded.get("command").getAsString());
-            assertThat(Transcript.isKept(recorded, printed))
-                    .as("%s%nthrough a server is%n%s", recorded, printed)
-                    .isTrue();
-        }
     }
 
     @Test

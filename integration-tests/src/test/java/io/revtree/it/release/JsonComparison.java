@@ -38,8 +38,11 @@ final class JsonComparison {
 
     private static boolean isProse(JsonObject object, String member) {
         return switch (member) {
-            case "halted",
+            case "error",
+                    "halted",
+                    "note",
                     "obstacle",
+                    "open_wave",
                     "paused",
                     "problem",
                     "refusal",
@@ -50,7 +53,9 @@ final class JsonComparison {
             case "message" -> object.has("rule"); // of a violation, not of a commit
             case "reason" -> object.has("overdue") || object.has("phase"); // of a deadline or a halt, not of an error
             case "held" -> object.has("state"); // of a target, not their number
-            case "text" -> object.has("weakens"); // of a change of the schema
+            case "text" -> object.has("weakens") || object.has("code"); // of a change of the schema, or of advice
+            case "command" -> object.has("code") || object.has("purpose"); // of advice, or of a remedy
+            case "title" -> object.has("remedies"); // of a halt
             default -> false;
         };
     }

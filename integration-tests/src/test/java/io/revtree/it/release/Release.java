@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +45,11 @@ record Release(Path folder) {
         return all().stream().filter(release -> release.isAtLeast(version)).toList();
     }
 
+    /** Returns the newest release. Only it has files of its protocols and URLs. */
+    static Release latest() {
+        return all().getLast();
+    }
+
     /** Returns the release of a version, which may have no files yet. */
     static Release of(String version) {
         return new Release(ALL.resolve(version));
@@ -54,16 +58,6 @@ record Release(Path folder) {
     /** Returns whether this is the release of a version, or a later one. */
     boolean isAtLeast(String version) {
         return toString().compareTo(version) >= 0;
-    }
-
-    /** Returns whether no later release holds the same thing. Otherwise, the test of that release covers this one. */
-    boolean isLastWith(Predicate<Release> sameThing) {
-        return since(toString()).stream().skip(1).noneMatch(sameThing);
-    }
-
-    /** Returns whether a file has all lines of that of another release. */
-    boolean hasLinesOf(Release other, String file) {
-        return readLines(file).containsAll(other.readLines(file));
     }
 
     /** Returns a builder for a copy of the saved tree, with its keys and {@link #CLOCK}. */
@@ -75,11 +69,6 @@ record Release(Path folder) {
     /** Copies a file so that only its owner can read it, as files of keys and tokens require. */
     Path privateCopy(String file, Path temporary) throws IOException {
         return Files.write(Files.createTempFile(temporary, file, ""), read(file));
-    }
-
-    /** Returns the classes that were compiled with the release. They run on the classes of this build. */
-    ClassLoader programs() {
-        return new JarClasses(read("programs.jar"));
     }
 
     byte[] read(String file) {

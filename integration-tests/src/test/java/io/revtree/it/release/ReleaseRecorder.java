@@ -14,9 +14,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * shows.
  */
 class ReleaseRecorder {
-
-    private static final Path PROJECT = Path.of(System.getProperty("basedir", "."), "..");
 
     /** The kinds of refs in {@code docs/format.md}, but for {@code copying}, which no complete tree has. */
     private static final List<String> REFS = List.of(
@@ -56,6 +51,7 @@ class ReleaseRecorder {
             "leases/notify/.+/commit-.+",
             "leases/notify/.+/proposal",
             "leases/notify/.+/comment",
+            "leases/notify/.+/ready",
             "leases/notify/.+/rollback",
             "leases/notify/.+/halt",
             "leases/notify/.+/brake");
@@ -64,9 +60,7 @@ class ReleaseRecorder {
 
     @Test
     void recordTheRelease(@TempDir Path folder) throws Exception {
-        release.write("api.jar", PublicApi.ofThisBuild());
         release.writeLines("urls.txt", StoreUrls.ofThisBuild());
-        release.write("programs.jar", programs());
         ServerRecorder.recordCallers(release, folder);
         recordTree(TreeBackup.all(), folder);
         ServerRecorder.recordConversations(release, folder);
@@ -78,7 +72,7 @@ class ReleaseRecorder {
         engines.forEach(engine -> stores.add(KvStores.open(engine.url(TreeBackup.SAVED))));
         try (KvStore store = new MirroredStore(stores)) {
             Path keys = folder.resolve(Release.KEYS);
-            release.writeLines("program.txt", new SampleProgram().run(store, keys));
+            new SampleProgram().run(store, keys);
             release.write(Release.KEYS, Files.readAllBytes(keys));
             Clock earlier = Clock.offset(Release.CLOCK, Duration.ofMinutes(-20));
             try (ConfigRoot root =
@@ -94,6 +88,8 @@ class ReleaseRecorder {
                 rollouts.leaveNative();
                 rollouts.leaveAbsent();
                 rollouts.leaveIdentity();
+                rollouts.leaveKinds();
+                rollouts.leaveNoted();
             }
             ServerRecorder.addServerRecords(release, store, earlier, folder);
             InterruptedWork.leave(store, earlier);
@@ -107,32 +103,5 @@ class ReleaseRecorder {
             release.writeLines("refs.txt", refs);
         }
         engines.forEach(engine -> release.write(engine.file(), engine.save()));
-    }
-
-    /** Returns the sample program and the smallest store that keeps the contract, with their tests and sources. */
-    private static byte[] programs() throws IOException {
-        Map<String, byte[]> files = new TreeMap<>();
-        for (String module : List.of("integration-tests", "config-persistence-tck")) {
-            Path root = PROJECT.resolve(module);
-            for (String part : List.of("target/test-classes", "src/test/java", "src/test/proto")) {
-                addPrograms(root.resolve(part), files);
-            }
-        }
-        return Zip.write(files);
-    }
-
-    private static void addPrograms(Path root, Map<String, byte[]> files) throws IOException {
-        if (Files.notExists(root)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(root)) {
-            for (Path path : all.filter(Files::isRegularFile).toList()) {
-                String name = root.relativize(path).toString();
-                if (name.matches(
-                        "io/revtree/it/release/program/.*|io/revtree/store/tck/TinyStore.*|release/.*\\.proto")) {
-                    files.put(name, Files.readAllBytes(path));
-                }
-            }
-        }
     }
 }

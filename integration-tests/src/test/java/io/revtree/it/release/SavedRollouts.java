@@ -7,6 +7,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.it.release.program.Device;
 import io.revtree.it.stand.Eventually;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.internal.engine.AssignedTarget;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Rollout;
 import io.revtree.status.Rollouts;
@@ -91,6 +92,28 @@ final class SavedRollouts {
                 "/devices/d5 from /devices/d1",
                 "/devices/d2 to /devices/d6",
                 "/devices/d6 from /devices/d2");
+    }
+
+    /** The canary d1 has the change already, and gets no second call. */
+    void finishTheKinds() {
+        assertThat(rollouts("kinds").policy()).contains("--canary-per address");
+        try (Reconciler kinds = start(UnfinishedRollouts.reconciler(root, "kinds")
+                .waves(UnfinishedRollouts.WAVES)
+                .canaryPer("address"))) {
+            awaitEnd(kinds);
+        }
+        assertCalls("d2: 2", "d3: 2", "d4: 2");
+    }
+
+    void passTheNoteOn() {
+        UnfinishedRollouts.DEVICES
+                .subList(0, 2)
+                .forEach(path -> root.reconcilers().retry("noted", path));
+        try (Reconciler noted = UnfinishedRollouts.reconciler(root, "noted")
+                .start(target -> calls.add(target.path() + ": " + ((AssignedTarget<Device>) target).note()))) {
+            awaitCalls(noted, 2);
+        }
+        assertCalls("/devices/d1: " + UnfinishedRollouts.NOTE, "/devices/d2: null");
     }
 
     /** Needs a root without a schema of its own, since the generated classes lack the inherited field. */

@@ -59,6 +59,10 @@ class SavedTreeIT {
         return treesOf(release -> !release.isAtLeast("0.3"));
     }
 
+    Stream<Arguments> treesWithTokens() {
+        return treesOf(release -> release.isAtLeast("0.2"));
+    }
+
     Stream<Arguments> treesWithRecords() {
         return treesOf(release -> release.isAtLeast("0.3"));
     }
@@ -182,6 +186,10 @@ class SavedTreeIT {
                 rollouts.callTheAbsentOne();
                 rollouts.moveByTheIdentity();
             }
+            if (release.isAtLeast("0.6")) {
+                rollouts.finishTheKinds();
+                rollouts.passTheNoteOn();
+            }
             assertThat(root.verify().faults()).isEmpty();
         }
     }
@@ -226,6 +234,28 @@ class SavedTreeIT {
         }
     }
 
+    @ParameterizedTest(name = "{0}, {1}: its server knows the tokens, its agents go on, and its files keep their forms")
+    @MethodSource("treesWithTokens")
+    void aServerCarriesOn(Release release, TreeBackup engine, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        try (KvStore store = engine.open(release);
+                ServedRelease server = new ServedRelease(release, store, Release.CLOCK, false, folder);
+                Client client = server.client("http")) {
+            SavedCallers callers = new SavedCallers(server, client);
+            callers.logIn();
+            if (release.isAtLeast("0.4")) {
+                callers.logInWithChangedTokens();
+                callers.answerTheAgents();
+            }
+            if (release.isAtLeast("0.5")) {
+                callers.endTheDispute();
+            }
+            if (release.isAtLeast("0.6")) {
+                callers.readTheFormsOfFiles();
+            }
+        }
+    }
+
     /** An unreadable index changes no answer, so only the number of reads shows that the saved one is understood. */
     private static void assertIndexIsUsed(KvStore store) {
         AtomicInteger objects = new AtomicInteger();
@@ -260,6 +290,9 @@ class SavedTreeIT {
                     .as("calls for the rollback, and for the saved read of a profile")
                     .containsExactlyInAnyOrder("/devices/d2: 20 -> 2", "/devices/d1: 10 Kennwört -> 10 Kennwört");
             try (ServedRelease server = new ServedRelease(release, store, Release.CLOCK, true, folder)) {
+                if (release.isAtLeast("0.6")) {
+                    work.assertTheReviewsAreWhole(server);
+                }
                 work.landTheProposal(server);
                 if (release.isAtLeast("0.5")) {
                     work.landTheSharedProposal(server);

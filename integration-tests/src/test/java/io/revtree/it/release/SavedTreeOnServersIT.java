@@ -32,7 +32,7 @@ class SavedTreeOnServersIT extends SavedTreeIT {
     /** Returns the last release of each layout. Release 0.2 changed the keys of Redis and Consul. */
     @Override
     List<Release> releases() {
-        return List.of(Release.of("0.1"), Release.of("0.5"));
+        return List.of(Release.of("0.1"), Release.latest());
     }
 
     Stream<Arguments> otherTrees() {

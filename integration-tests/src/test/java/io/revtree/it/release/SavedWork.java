@@ -133,12 +133,32 @@ final class SavedWork {
                 + apply.report().drift().stream().map(ConfigChange::path).toList();
     }
 
+    /** The saved proposals have a withdrawn approval, a shared comment, and advice that only the proposer's request could give. */
+    void assertTheReviewsAreWhole(ServedRelease server) throws IOException, InterruptedException {
+        try (Client client = server.client("http")) {
+            JsonObject review =
+                    client.send(ScriptLine.parse("GET /v1/proposals/3", server)).getAsJsonObject("body");
+            assertThat(review.get("approvals").toString()).contains("gil").doesNotContain("Ida");
+            assertThat(review.getAsJsonArray("comments"))
+                    .extracting(
+                            comment -> comment.getAsJsonObject().get("shared").getAsBoolean())
+                    .containsExactly(false, true);
+            JsonObject advised =
+                    client.send(ScriptLine.parse("GET /v1/proposals/6", server)).getAsJsonObject("body");
+            assertThat(advised.getAsJsonObject("change").getAsJsonArray("advice"))
+                    .extracting(advice -> advice.getAsJsonObject().get("code").getAsString())
+                    .contains("empties-node");
+        }
+    }
+
     /** The path is protected, so the approval and the groups of its approver must come from the saved record. */
     void landTheProposal(ServedRelease server) throws IOException, InterruptedException {
         try (Client client = server.client("http")) {
             JsonObject landed = client.send(ScriptLine.parse("POST /v1/proposals/3/land", server));
             assertThat(landed.get("status").getAsInt()).as("%s", landed).isEqualTo(200);
-            assertThat(root.refresh().commit().message()).contains("Approved-by: corp:gil");
+            assertThat(root.refresh().commit().message())
+                    .contains("Approved-by: corp:gil")
+                    .doesNotContain("Ida");
             assertThat(root.get("/cables/r1,2", Cable.class).getMetres()).isEqualTo(3);
             assertThat(root.findBranch("proposals/3")).isNull();
             JsonObject all = client.send(ScriptLine.parse("GET /v1/proposals?all=true", server))

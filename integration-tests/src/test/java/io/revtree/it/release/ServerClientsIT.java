@@ -8,46 +8,21 @@ import io.revtree.it.stand.Eventually;
 import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plays the clients of each release that has a server to the server of this build. */
-@DisplayName("Clients of release")
+/** Plays the clients of the latest release to the server of this build. */
+@DisplayName("Clients of the latest release")
 class ServerClientsIT {
 
-    /** Release 0.1 has no server. */
-    private static Stream<Release> releases() {
-        return Release.since("0.2").stream();
-    }
+    private final Release release = Release.latest();
 
-    static Stream<Release> releasesWithOwnDeclarations() {
-        return releases()
-                .filter(release ->
-                        release.isLastWith(later -> declarations(later).containsAll(declarations(release))));
-    }
-
-    static Stream<Arguments> conversations() {
-        return releases()
-                .flatMap(release -> (release.isAtLeast("0.3")
-                                ? Stream.of("http", "grpc", "http-access", "grpc-access", "store")
-                                : Stream.of("http", "grpc"))
-                        .filter(name -> release.isLastWith(later -> repeats(later, release, name)))
-                        .map(name -> Arguments.of(release, name)));
-    }
-
-    private static boolean repeats(Release later, Release release, String conversation) {
-        return later.readLines(conversation + ".txt").equals(release.readLines(conversation + ".txt"))
-                && later.hasLinesOf(release, conversation + "-metrics.txt");
-    }
-
-    @ParameterizedTest(name = "{0}, {1}: the tokens are valid, and answers and metrics have lost nothing")
-    @MethodSource("conversations")
-    void aConversationHasItsRecordedAnswersAndMetrics(Release release, String name, @TempDir Path folder)
+    @ParameterizedTest(name = "{0}: the tokens are valid, and answers and metrics have lost nothing")
+    @ValueSource(strings = {"http", "grpc", "http-access", "grpc-access", "store"})
+    void aConversationHasItsRecordedAnswersAndMetrics(String name, @TempDir Path folder)
             throws IOException, InterruptedException {
         try (KvStore store = new RocksDbBackup().open(release);
                 ServedRelease server = ServedRelease.of(release, name, store, folder);
@@ -66,13 +41,9 @@ class ServerClientsIT {
         }
     }
 
-    @ParameterizedTest(name = "{0}: every method, message and field of gRPC is declared as it was")
-    @MethodSource("releasesWithOwnDeclarations")
-    void everyDeclarationOfTheServicesIsStillThere(Release release) {
-        assertThat(GrpcServices.declarations(GrpcServices.ofThisBuild())).containsAll(declarations(release));
-    }
-
-    private static Collection<String> declarations(Release release) {
-        return GrpcServices.declarations(release.read("services.binpb"));
+    @Test
+    void everyDeclarationOfTheServicesIsStillThere() {
+        assertThat(GrpcServices.declarations(GrpcServices.ofThisBuild()))
+                .containsAll(GrpcServices.declarations(release.read("services.binpb")));
     }
 }

@@ -56,6 +56,7 @@ final class ServerRecorder {
                         "ida " + tokens.add("Ida Müller", Role.ADMIN),
                         "tom " + tokens.add("tom", Role.WRITE),
                         "zoe " + tokens.add("zoe", Role.WRITE),
+                        "nina " + tokens.add("nina", Role.WRITE),
                         "checker " + tokens.add("checker", Role.WRITE),
                         "d3 " + tokens.add("host-d3", Role.READ),
                         "replaced " + tokens.add("ci", Role.WRITE),

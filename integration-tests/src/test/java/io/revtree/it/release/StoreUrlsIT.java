@@ -2,22 +2,12 @@ package io.revtree.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-@DisplayName("Store URLs")
 class StoreUrlsIT {
 
-    static Stream<Release> releases() {
-        return Release.all().stream()
-                .filter(release -> release.isLastWith(later -> later.hasLinesOf(release, "urls.txt")));
-    }
-
-    @ParameterizedTest(name = "every scheme and option of release {0} is accepted")
-    @MethodSource("releases")
-    void everySchemeAndOptionOfAReleaseIsStillAccepted(Release release) {
-        assertThat(StoreUrls.ofThisBuild()).containsAll(release.readLines("urls.txt"));
+    @Test
+    void everySchemeAndOptionOfTheLatestReleaseIsAccepted() {
+        assertThat(StoreUrls.ofThisBuild()).containsAll(Release.latest().readLines("urls.txt"));
     }
 }

@@ -12,10 +12,13 @@ import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.TargetAbsent;
 import io.revtree.reconciler.WaveCheck;
+import io.revtree.reconciler.internal.engine.AssignedTarget;
 import io.revtree.status.Deadline;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Rollout;
 import io.revtree.status.Rollouts;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +31,7 @@ import java.util.Objects;
 final class UnfinishedRollouts {
 
     static final String WAVES = "1,50%,100%";
+    static final String NOTE = "restart nginx";
     static final List<String> DEVICES = List.of("/devices/d1", "/devices/d2", "/devices/d3", "/devices/d4");
 
     private static final Duration HALF_A_DAY = Duration.ofHours(12);
@@ -160,6 +164,33 @@ final class UnfinishedRollouts {
                             .equals(root.reconcilers().status("identity").commit()));
         }
         root.reconcilers().resume("identity");
+    }
+
+    /** Leaves {@code kinds}, with a canary for each address: d1 soaks. */
+    void leaveKinds() {
+        setVlans(applied("kinds"), 2);
+        runUntil(staged("kinds").canaryPer("address").soak(Duration.ofHours(1)), target -> {}, Rollout.Phase.SOAKING);
+    }
+
+    /** Leaves {@code noted}, which has no waves. The calls for d1 and d2 have failed, and only the first has left a note. */
+    void leaveNoted() {
+        setVlans(applied("noted"), 2);
+        try (Reconciler noted = reconciler(root, "noted").start(target -> {
+            String id = target.wanted().getId();
+            if (id.equals("d1")) {
+                ((AssignedTarget<Device>) target).leaveNote(NOTE);
+            }
+            if (List.of("d1", "d2").contains(id)) {
+                throw new PermanentFailure("the restart has failed");
+            }
+        })) {
+            Eventually.holds("only d1 and d2 are left", () -> {
+                assertThat(root.reconcilers().targets(noted.name(), TargetQuery.PENDING))
+                        .extracting(TargetStatus::state)
+                        .containsExactly(TargetStatus.State.FAILED, TargetStatus.State.FAILED);
+                return true;
+            });
+        }
     }
 
     /** Replaces a device of the branch {@code identity} by one with the same VLAN, and with other values. */

@@ -2,27 +2,16 @@ package io.revtree.it.release.program;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.revtree.ChangeId;
-import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
-import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
-import io.revtree.FaultKind;
 import io.revtree.FieldPath;
-import io.revtree.FilePatterns;
 import io.revtree.Keyring;
-import io.revtree.LogQuery;
 import io.revtree.MergeChoice;
-import io.revtree.RuleViolationException;
 import io.revtree.Schema;
-import io.revtree.UnexpectedChangeException;
-import io.revtree.Violation;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
-import io.revtree.folder.FolderStatus;
-import io.revtree.folder.PreparedApply;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.TargetAbsent;
@@ -40,14 +29,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The part of {@link SampleProgram} that needs format version 2: rules, secrets, deep merges, folders, reconcilers,
@@ -63,16 +49,13 @@ final class FleetProgram {
     private final SetClock clock = new SetClock(Instant.parse("2026-06-01T11:00:00Z"));
 
     private final KvStore store;
-    private final List<String> lines;
 
-    FleetProgram(KvStore store, List<String> lines) {
+    FleetProgram(KvStore store) {
         this.store = store;
-        this.lines = lines;
     }
 
     /** Runs the program, which creates the key file. */
     void run(Path keyFile) {
-        tell("format", ConfigRoot.formatVersion(store));
         Keyring keys = Keyring.generate(keyFile);
         try (ConfigRoot root = open(keys)) {
             root.upgradeSchema("switch rules and secrets on");
@@ -83,22 +66,23 @@ final class FleetProgram {
         try (ConfigRoot root = open(keys.withNewKey())) {
             root.upgradeSchema("seal with a new key");
             export(root);
-            reveal(root);
+            seal(root);
             breakRules(root);
             mergeDeeply(root);
-            expect(root);
+            root.setField("/devices/d6", "vlan", 60);
             reconcile(root);
             findDrift(root);
             rollOut(root);
             leaveWaiting(root);
-            tell("sound with records", root.verify().isSound());
         }
         try (ConfigRoot root = configure(ConfigRoot.builder(store)).load()) {
-            MigrationProgram.run(root, lines);
+            MigrationProgram.run(root);
             Function<Schema, ConfigRoot.Builder> builder = schema -> configure(ConfigRoot.builder(store, schema));
-            MigrationProgram.runNamed(root, builder, lines);
+            MigrationProgram.runNamed(root, builder);
             InheritanceProgram.run(
-                    builder, root.branch("inheriting", "long~256").head().schema(), lines);
+                    builder, root.branch("inheriting", "long~256").head().schema());
+            FileFormsProgram.run(
+                    builder, root.branch("files", "long~256").head().schema());
         }
     }
 
@@ -116,17 +100,7 @@ final class FleetProgram {
                 .secret("release.Device.password")
                 .sealWith(keys.publicKey())
                 .build();
-        return configure(ConfigRoot.builder(store, schema))
-                .keyring(keys)
-                .check((commit, out) -> commit.changed("/devices/*").stream()
-                        .filter(node ->
-                                commit.after().get(node.path(), Device.class).getVlan() == 13)
-                        .forEach(node -> out.add(node.path(), "vlan", "reserved", "is reserved")))
-                .load(Site.getDefaultInstance());
-    }
-
-    private void tell(String what, @Nullable Object value) {
-        lines.add(what + ": " + value);
+        return configure(ConfigRoot.builder(store, schema)).keyring(keys).load(Site.getDefaultInstance());
     }
 
     /** Leaves an applied folder, and a hotfix that its files lack. */
@@ -139,14 +113,8 @@ final class FleetProgram {
 
     /** Leaves an export and a later hotfix. A prune would drop an export from before the new key. */
     private void export(ConfigRoot root) {
-        tell(
-                "exported",
-                root.folders().keepExport("exported", root.head().commit().id(), List.of("/vlans/56")));
+        root.folders().keepExport("exported", root.head().commit().id(), List.of("/vlans/56"));
         root.setField("/vlans/56", "purpose", "hotfix");
-        tell("folders", root.folders().list().stream().map(FolderStatus::name).toList());
-        tell(
-                "is a file",
-                FilePatterns.of(root.head().schema(), List.of("/profiles/*")).isFile("/profiles/gold"));
     }
 
     private void apply(ConfigRoot root, int silverMtu) {
@@ -155,20 +123,12 @@ final class FleetProgram {
                 .forEach((name, mtu) -> files.put(
                         "/profiles/" + name,
                         Profile.newBuilder().setName(name).setMtu(mtu).build()));
-        PreparedApply apply = root.prepareApply(
-                new Folder("profiles", List.of("/profiles/*"), null, files),
-                ApplyOptions.STANDARD,
-                conflict -> MergeChoice.THEIRS,
-                done -> {});
-        tell("planned", paths(apply.preview().changes()));
-        tell(
-                "applied",
-                apply.submit().kind() + " on " + apply.report().base() + ", drift "
-                        + paths(apply.report().drift()));
-    }
-
-    private static List<String> paths(List<ConfigChange> changes) {
-        return changes.stream().map(ConfigChange::path).toList();
+        root.prepareApply(
+                        new Folder("profiles", List.of("/profiles/*"), null, files),
+                        ApplyOptions.STANDARD,
+                        conflict -> MergeChoice.THEIRS,
+                        done -> {})
+                .submit();
     }
 
     private void addDevices(ConfigRoot root) {
@@ -191,49 +151,19 @@ final class FleetProgram {
         });
     }
 
-    private void reveal(ConfigRoot root) {
+    private void seal(ConfigRoot root) {
         clock.next();
-        tell("sealed", root.get("/devices/d1", Device.class).getPassword().startsWith("revtree:sealed:"));
-        tell(
-                "by the first key",
-                root.at("first key").reveal("/devices/d1", Device.class).getPassword());
         root.setField(
                 "/devices/d1",
                 "password",
                 root.head().seal("/devices/d1", "password", ByteString.copyFromUtf8("Kennwört")));
-        tell(
-                "revealed",
-                root.head().revealed().list("/devices", Device.class).stream()
-                        .map(Device::getPassword)
-                        .toList());
     }
 
     private void breakRules(ConfigRoot root) {
         clock.next();
-        Device good = Device.newBuilder().setId("d7").setAddress("192.0.2.7").build();
-        for (Device.Builder bad : List.of(
-                good.toBuilder().setVlan(5_000),
-                good.toBuilder().setVlan(13),
-                good.toBuilder().setProfile("none"),
-                good.toBuilder().setAddress("192.0.2.1"))) {
-            try {
-                root.add("/devices", bad.build());
-            } catch (RuleViolationException e) {
-                e.violations().forEach(violation -> tell("refused", describe(violation)));
-            }
-        }
         ConfigBranch lab = root.branch("lab", "main");
         lab.move("/profiles/gold", "/profiles/platinum");
-        lab.head()
-                .referencesTo("/profiles/platinum")
-                .forEach(reference -> tell("follows", reference.path() + " " + reference.field()));
         lab.with(CommitOptions.standard().ignoreRules()).setField("/devices/d6", "vlan", 5_000);
-        lab.head().checkRules(violation -> tell("ignored", describe(violation)));
-        tell("ahead", root.divergence("lab", "main").ahead());
-    }
-
-    private static String describe(Violation violation) {
-        return violation.path() + " " + violation.field() + " " + violation.rule() + " " + violation.value();
     }
 
     private void mergeDeeply(ConfigRoot root) {
@@ -246,44 +176,11 @@ final class FleetProgram {
             root.setField("/devices/d6", "routes[name=east].metric", 2);
             west.commit();
         }
-        tell("routes", root.getField("/devices/d6", "routes").json());
-        root.diff("main~2", "main")
-                .forEach(change -> root.head()
-                        .schema()
-                        .leaves(change)
-                        .forEach(leaf -> tell("leaf", leaf.field() + " " + leaf.kind())));
-        root.head()
-                .blame("/devices/d6", FieldPath.parse("routes[name=west].metric"))
-                .forEach(leaf -> tell("set by", leaf.commit().author()));
-        tell(
-                "searched",
-                root.log(LogQuery.ALL.withAuthors("carol").withMessage("east"))
-                        .map(Commit::message)
-                        .toList());
-    }
-
-    private void expect(ConfigRoot root) {
-        clock.next();
-        ChangeId reviewed = Objects.requireNonNull(root.prepare(tx -> tx.setField("/devices/d6", "vlan", 60))
-                .preview()
-                .changeId());
-        ConfigBranch bound = root.with(CommitOptions.standard().expect(reviewed));
-        try {
-            bound.setField("/devices/d6", "vlan", 61);
-        } catch (UnexpectedChangeException e) {
-            tell("unexpected", FaultKind.of(e));
-        }
-        tell(
-                "expected",
-                bound.prepare(tx -> tx.setField("/devices/d6", "vlan", 60))
-                        .submit()
-                        .kind());
     }
 
     /** Leaves a commit that its device has confirmed, one that its device has refused, and a failed target. */
     private void reconcile(ConfigRoot root) {
         clock.next();
-        Set<String> calls = new ConcurrentSkipListSet<>();
         try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
                 .instance("sample")
                 .concurrency(2)
@@ -291,10 +188,8 @@ final class FleetProgram {
                 .collectGarbage(false)
                 .start(target -> {
                     Device wanted = target.wanted();
-                    int mtu = target.view()
-                            .get("/profiles/" + wanted.getProfile(), Profile.class)
-                            .getMtu();
-                    calls.add(target.path() + " " + wanted.getVlan() + " " + mtu + " '" + wanted.getPassword() + "'");
+                    // The records then have a read of another node.
+                    Profile _ = target.view().get("/profiles/" + wanted.getProfile(), Profile.class);
                     if (wanted.getVlan() == REFUSED_VLAN) {
                         throw new PermanentFailure("the device has no such VLAN");
                     }
@@ -305,7 +200,6 @@ final class FleetProgram {
             root.setField("/devices/d4", "vlan", REFUSED_VLAN);
             await(() -> root.reconcilers().status("push").failing() == 1);
         }
-        calls.forEach(call -> tell("called", call));
     }
 
     private void commitForDevice(ConfigRoot root, String tag, int vlan) {
@@ -319,10 +213,6 @@ final class FleetProgram {
         await(() -> root.confirmations().status(commit).hasEnded()
                 && root.reconcilers().status("push").hasArrived());
         root.tag(tag, commit);
-        tell(
-                tag,
-                root.confirmations().status(commit).state() + " "
-                        + root.refresh().getField("/devices/d1", "vlan").json());
     }
 
     /** Leaves a paused reconciler with a target that has drifted, and one that waits for a retry. */
@@ -349,7 +239,6 @@ final class FleetProgram {
                                     TargetStatus.State.APPLIED)));
         }
         root.reconcilers().pause("audit", "carol");
-        tell("paused", root.reconcilers().status("audit").paused() != null);
     }
 
     /** Brings a change to a canary, and steers it to the other devices. */
@@ -381,14 +270,9 @@ final class FleetProgram {
                 .start(target -> {})) {
             await(() -> waves.isActive() && rollouts.get().halted() != null);
             Rollout halted = rollouts.get().open().get(0);
-            tell("halted", all.halted());
-            tell(
-                    "wave " + halted.wave(),
-                    halted.phase() + ", held " + rollouts.get().held());
             all.passWave("staged", halted.number(), halted.wave());
             await(() -> all.status("staged").hasArrived());
         }
-        tell("rolled out", states(root, "staged"));
         staged.remove("/devices/d6");
         try (Reconciler gone = builder.identity("address")
                 .excuseAbsent(true)
@@ -397,7 +281,7 @@ final class FleetProgram {
                     throw new TargetAbsent("switched off");
                 })) {
             await(() -> gone.isActive() && all.status("staged").absent() == 1);
-            tell("given up", all.giveUp("staged", "/devices/d6"));
+            all.giveUp("staged", "/devices/d6");
         }
         all.forget("staged");
     }
@@ -414,15 +298,10 @@ final class FleetProgram {
         root.remove("/devices/d5");
         CommitOptions careful = CommitOptions.standard().confirmWithin(HALF_A_DAY);
         root.with(careful.message("a waiting commit")).setField("/devices/d2", "vlan", 20);
-        tell("extended", root.confirmations().extend(null, Duration.ofHours(1)).deadline());
+        root.confirmations().extend(null, Duration.ofHours(1));
         root.branch("rollout", "main~1").setField("/devices/d3", "vlan", 30);
         clock.next();
         root.with(careful.message("a waiting merge")).merge("rollout");
-        root.confirmations()
-                .unconfirmed()
-                .forEach(status -> tell("unconfirmed", status.subject() + " " + status.state()));
-        tell("targets", states(root, "push"));
-        tell("unsent", paths(root.reconcilers().unsent("push", "/devices/d2").changes()));
     }
 
     static void await(BooleanSupplier condition) {

@@ -5,15 +5,10 @@ import com.google.protobuf.DescriptorProtos.FeatureSet;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.Message;
-import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigSnapshot;
-import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.reconciler.Reconciler;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 
 /**
@@ -26,7 +21,7 @@ final class InheritanceProgram {
 
     private InheritanceProgram() {}
 
-    static void run(Function<Schema, ConfigRoot.Builder> builder, Schema plain, List<String> lines) {
+    static void run(Function<Schema, ConfigRoot.Builder> builder, Schema plain) {
         try (ConfigRoot root = builder.apply(inheriting(plain)).branch(NAME).load()) {
             root.transactVoid(tx -> {
                 tx.message("add layers and heirs");
@@ -43,21 +38,9 @@ final class InheritanceProgram {
                 tx.setField("/devices/d1", "labels.floor", "first");
             });
             root.upgradeSchema("switch inheritance on");
-            lines.add("layers: " + root.head().schema().layers());
-            ConfigSnapshot effective = root.head().effective();
-            lines.add("merged: "
-                    + effective.getField("/devices/d1", "labels.country").json() + " "
-                    + effective.getField("/devices/d1", "labels.floor").json());
-            effective
-                    .blame("/devices/d1", FieldPath.parse("ntp"))
-                    .forEach(leaf -> lines.add("from the layer: " + leaf.layer() + ", inexact " + leaf.isInexact()));
 
-            reconcile(root, lines);
+            reconcile(root);
             root.setField("/profiles/gold", "ntp", "next.example");
-            lines.add("heirs: "
-                    + root.diff(NAME + "~1", NAME).effective().changes().stream()
-                            .map(ConfigChange::path)
-                            .toList());
         }
     }
 
@@ -65,19 +48,15 @@ final class InheritanceProgram {
         return Device.newBuilder().setId(id).setProfile(profile).build();
     }
 
-    private static void reconcile(ConfigRoot root, List<String> lines) {
-        Set<String> calls = new ConcurrentSkipListSet<>();
+    private static void reconcile(ConfigRoot root) {
         try (Reconciler push = Reconciler.builder(root, NAME, "/devices/*", Message.class)
                 .branch(NAME)
                 .instance("sample")
                 .collectGarbage(false)
-                .start(target -> calls.add(target.path() + " "
-                        + target.wanted()
-                                .getField(target.wanted().getDescriptorForType().findFieldByName("ntp"))))) {
+                .start(target -> {})) {
             FleetProgram.await(
                     () -> push.isActive() && root.reconcilers().status(NAME).hasArrived());
         }
-        calls.forEach(call -> lines.add("inherited: " + call));
     }
 
     /** Gives profiles and devices a field {@code ntp}, and devices the labels of the site. The generated classes fit older trees too. */

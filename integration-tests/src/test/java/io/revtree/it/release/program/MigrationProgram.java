@@ -4,13 +4,9 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.ConfigBranch;
-import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
-import io.revtree.FaultKind;
 import io.revtree.Migration;
-import io.revtree.PreparedMigration;
 import io.revtree.Schema;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -20,7 +16,7 @@ final class MigrationProgram {
     private MigrationProgram() {}
 
     /** Runs the program on a root without a schema of its own. */
-    static void run(ConfigRoot root, List<String> lines) {
+    static void run(ConfigRoot root) {
         ConfigBranch migrated = root.branch("migrated", "first key");
         root.branch("unmigrated", "first key").transactVoid(tx -> {
             tx.message("edit by the older schema");
@@ -30,11 +26,6 @@ final class MigrationProgram {
         });
 
         Schema smaller = withoutContact(migrated.head().schema());
-        try {
-            migrated.migrate(Migration.to(smaller));
-        } catch (ConfigException e) {
-            lines.add("without a drop: " + FaultKind.of(e));
-        }
         migrated.migrate(Migration.to(smaller).drop("Site.contact"));
 
         Schema retyped = change(
@@ -46,19 +37,11 @@ final class MigrationProgram {
                         .setName("frame")
                         .setNumber(3)
                         .setType(FieldDescriptorProto.Type.TYPE_UINT64));
-        PreparedMigration conversion = migrated.prepareMigration(
-                Migration.to(moved).move("Profile.mtu", "frame").map("Rack.feed", "A", "mains"), nodes -> {});
-        lines.add("to convert: " + conversion.convertedValues() + ", to lose " + conversion.lostValues());
-        lines.add("migrated: " + conversion.submit().kind());
-        lines.add("moved: " + migrated.getField("/profiles/gold", "frame").json());
-        lines.add("converted: " + migrated.getField("/devices/d1", "routes").json());
-        lines.add("mapped: " + migrated.getField("/racks/r2", "feed").json());
-        lines.add(
-                "in history: " + root.at("migrated~2").getField("/", "contact").json());
+        migrated.migrate(Migration.to(moved).move("Profile.mtu", "frame").map("Rack.feed", "A", "mains"));
     }
 
     /** Leaves the branch {@code named}, which has had two named migrations, and then a value that the second one would map. */
-    static void runNamed(ConfigRoot root, Function<Schema, ConfigRoot.Builder> builder, List<String> lines) {
+    static void runNamed(ConfigRoot root, Function<Schema, ConfigRoot.Builder> builder) {
         ConfigBranch named = root.branch("named", "first key");
         Schema smaller = withoutContact(named.head().schema());
         builder.apply(smaller)
@@ -70,10 +53,6 @@ final class MigrationProgram {
         named.refresh();
         named.migrate(mains);
         named.setField("/racks/r9", "feed", "A");
-        lines.add(mains.name() + " again: "
-                + named.prepareMigration(mains, nodes -> {}).submit().kind());
-        lines.add("mapped once: " + named.getField("/racks/r2", "feed").json() + " "
-                + named.getField("/racks/r9", "feed").json());
     }
 
     private static Schema withoutContact(Schema older) {
