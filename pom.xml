@@ -61,7 +61,7 @@
 
   <properties>
     <!-- A release sets both on the command line: CONTRIBUTING.md. -->
-    <revision>0.6.0-SNAPSHOT</revision>
+    <revision>0.7.0-SNAPSHOT</revision>
     <revtree.home/>
 
     <maven.compiler.release>25</maven.compiler.release>

@@ -1,4 +1,4 @@
-# Makes a draft of a release from a tag such as v0.6.0, if all tiers pass. A maintainer publishes the draft.
+# Makes a draft of a release from a tag such as v0.7.0, if all tiers pass. A maintainer publishes the draft.
 name: Release
 on:
   push:

@@ -17,7 +17,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <revtree.version>0.6.0-SNAPSHOT</revtree.version>
+    <revtree.version>0.7.0-SNAPSHOT</revtree.version>
     <!-- The tests end before the optimizing compiler pays. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
   </properties>

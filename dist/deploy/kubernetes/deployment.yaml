@@ -26,7 +26,7 @@ spec:
       terminationGracePeriodSeconds: 45 # running requests get 30 s
       containers:
         - name: revtree
-          image: registry.example/revtree:0.6.0
+          image: registry.example/revtree:0.7.0
           args: [serve, --listen, "0.0.0.0:7380", --behind-proxy, --host, config.example, --gc,
                  --tokens, /run/revtree/tokens, --access, /run/access/access.yaml]
           env:
