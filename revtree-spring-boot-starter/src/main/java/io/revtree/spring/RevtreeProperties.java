@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -36,67 +35,6 @@ public record RevtreeProperties(
         @DefaultValue Map<String, ReconcilerProperties> reconcilers,
         @DefaultValue("false") boolean keepDeadlines,
         @Nullable Boolean serializable) {
-
-    /** Creates the properties. */
-    @ConstructorBinding
-    public RevtreeProperties {}
-
-    /**
-     * Creates the properties without serializable transactions.
-     *
-     * @param url URL of the store
-     * @param rootType generated class of the tree's root message
-     * @param author author of commits that name no other
-     * @param follow whether reads show the commits of other processes without a refresh
-     * @param retention which old commits are kept
-     * @param formatVersion format version of the tree if the application creates it
-     * @param keyFile file with the private keys that reveal secrets
-     * @param publicKey public key that seals the secrets if the application creates the tree
-     * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
-     * @param keepDeadlines whether the application also rolls back the unconfirmed commits of other processes
-     */
-    public RevtreeProperties(
-            @Nullable String url,
-            @Nullable Class<? extends Message> rootType,
-            @Nullable String author,
-            boolean follow,
-            Retention retention,
-            int formatVersion,
-            @Nullable String keyFile,
-            @Nullable String publicKey,
-            Map<String, ReconcilerProperties> reconcilers,
-            boolean keepDeadlines) {
-        this(
-                url,
-                rootType,
-                author,
-                follow,
-                retention,
-                formatVersion,
-                keyFile,
-                publicKey,
-                reconcilers,
-                keepDeadlines,
-                null);
-    }
-
-    /**
-     * Creates the properties with the default format version, and without keys, settings of reconcilers or keeping of deadlines.
-     *
-     * @param url URL of the store
-     * @param rootType generated class of the tree's root message
-     * @param author author of commits that name no other
-     * @param follow whether reads show the commits of other processes without a refresh
-     * @param retention which old commits are kept
-     */
-    public RevtreeProperties(
-            @Nullable String url,
-            @Nullable Class<? extends Message> rootType,
-            @Nullable String author,
-            boolean follow,
-            Retention retention) {
-        this(url, rootType, author, follow, retention, 2, null, null, Map.of(), false);
-    }
 
     /**
      * Retention policy for old commits. Without {@code commits} and {@code age}, nothing is pruned.
