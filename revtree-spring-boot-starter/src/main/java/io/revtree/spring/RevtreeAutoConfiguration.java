@@ -93,8 +93,7 @@ public final class RevtreeAutoConfiguration {
         }
         Message initial = GeneratedMessages.defaultInstance(type);
         Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
-        ConfigRoot.Builder builder =
-                ConfigRoot.builder(store, schema).follow(properties.follow()).formatVersion(properties.formatVersion());
+        ConfigRoot.Builder builder = ConfigRoot.builder(store, schema).follow(properties.follow());
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {

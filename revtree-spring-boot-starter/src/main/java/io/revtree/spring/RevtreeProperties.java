@@ -15,7 +15,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param author author of commits that name no other; by default the name of the application
  * @param follow whether reads show the commits of other processes without a refresh
  * @param retention which old commits are kept
- * @param formatVersion format version of the tree if the application creates it; 1 if programs of releases 0.1 and 0.2 must open it too
  * @param keyFile file with the private keys that reveal secrets, as revtree keygen writes it
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
@@ -29,7 +28,6 @@ public record RevtreeProperties(
         @Nullable String author,
         @DefaultValue("true") boolean follow,
         @DefaultValue Retention retention,
-        @DefaultValue("2") int formatVersion,
         @Nullable String keyFile,
         @Nullable String publicKey,
         @DefaultValue Map<String, ReconcilerProperties> reconcilers,

@@ -458,14 +458,4 @@ class ConfigReconcilerTest {
         refuses(pushing.withPropertyValues("revtree.reconcilers." + property), reason);
         assertThat(reconcilers.list()).isEmpty();
     }
-
-    @Test
-    void aTreeOfFormatVersion1EndsOnlyTheStartOfAnApplicationWithReconcilers() {
-        ApplicationContextRunner old = unset.withPropertyValues(
-                "revtree.url=memory:", "revtree.format-version=1", "revtree.reconcilers.push.concurrency=2");
-        refuses(old.withBean(DevicePusher.class), "revtree upgrade");
-        old.run(context -> assertThat(
-                        HealthDetails.of(context.getBean(ConfigRoot.class), context.getBean(ReconcilerLifecycle.class)))
-                .containsOnlyKeys("branch", "commit", "commitsBehind"));
-    }
 }

@@ -24,7 +24,6 @@ class ConfigurationMetadataTest {
                             "revtree.url",
                             "revtree.root-type",
                             "revtree.retention.age",
-                            "revtree.format-version",
                             "revtree.keep-deadlines",
                             "revtree.serializable",
                             "revtree.key-file",

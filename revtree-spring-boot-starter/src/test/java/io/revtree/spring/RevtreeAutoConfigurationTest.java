@@ -50,16 +50,6 @@ class RevtreeAutoConfigurationTest {
     }
 
     @Test
-    void aNewTreeHasTheFormatVersionOfTheProperty() {
-        application.run(context -> assertThat(ConfigRoot.formatVersion(context.getBean(KvStore.class)))
-                .isEqualTo(2));
-        application
-                .withPropertyValues("revtree.format-version=1")
-                .run(context -> assertThat(ConfigRoot.formatVersion(context.getBean(KvStore.class)))
-                        .isEqualTo(1));
-    }
-
-    @Test
     void aPropertyMakesAllTransactionsSerializable() {
         application.run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
                 .isZero());

@@ -79,7 +79,7 @@ class SecretsTest {
     @Test
     void aTreeWithoutSecretsGetsNoKey() {
         withKeyFile()
-                .withPropertyValues("revtree.root-type=" + Network.class.getName(), "revtree.format-version=1")
+                .withPropertyValues("revtree.root-type=" + Network.class.getName())
                 .run(context -> assertThat(context.getBean(ConfigRoot.class)
                                 .head()
                                 .schema()
