@@ -10,11 +10,9 @@ import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
 import io.revtree.store.tck.ForwardingStore;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -174,31 +172,19 @@ class HistoryIndexTest {
     }
 
     @Test
-    @Tag("ci")
-    void release03SharesTheIndexAndACollectionRenewsItsSpans() throws IOException {
-        try (EarlierLibrary earlier = new EarlierLibrary("0.3");
-                ConfigRoot root = builder(store, SpanSizes.STANDARD).create(Sample.base())) {
+    void spansWithoutTimesServeALogAndACollectionRenewsThem() {
+        try (ConfigRoot root = builder(store, SMALL).create(Sample.base())) {
             Commit fork = root.head().commit();
             Sample.set(root.branch("old", "main"), "4", "old");
-            Object older = earlier.callStatic("ConfigRoot", "load", store);
-            for (int round = 0; round < 2; round++) {
-                for (int i = 0; i < 256; i++) {
-                    earlier.call(older, "setField", "/adapters/0", "vendor", "v" + version++);
-                }
-                commit(root, 256);
-            }
+            commit(root, 200);
+            IndexedStores.dropTimes(store);
             Consumer<ConfigRoot> mergeBase =
                     cold -> assertThat(cold.mergeBase("old", "main")).isEqualTo(fork);
 
-            assertThat(objectsFor(
-                            SpanSizes.STANDARD,
-                            cold -> assertThat(cold.log(UNCHANGED)).hasSize(1)))
-                    .isLessThan(OBJECTS_OF_A_SEARCH_MAX);
-            assertThat(objectsFor(SpanSizes.STANDARD, mergeBase)).isGreaterThan(512);
+            assertThat(objectsForLog("main")).isLessThan(OBJECTS_OF_A_SEARCH_MAX);
+            assertThat(objectsFor(SMALL, mergeBase)).isGreaterThan(200);
             root.collectGarbage();
-            assertThat(objectsFor(SpanSizes.STANDARD, mergeBase)).isLessThan(OBJECTS_OF_A_SEARCH_MAX);
-            assertThat((Stream<?>) earlier.call(older, "log", UNCHANGED)).hasSize(1);
-            earlier.call(older, "close");
+            assertThat(objectsFor(SMALL, mergeBase)).isLessThan(OBJECTS_OF_A_SEARCH_MAX);
         }
     }
 

@@ -17,7 +17,7 @@ import io.revtree.store.tck.ForwardingStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +51,21 @@ final class IndexedStores {
 
     /** Lets each span say that all its parts changed everything, without any mark of rollbacks. Its times stay. */
     static void blurPlaces(KvStore store) {
+        editSpans(store, span -> {
+            ByteBuffer places = ByteBuffer.allocate(5 * span.getTimesCount());
+            for (int part = 0; part < span.getTimesCount(); part++) {
+                places.putInt(ChangedPathHashes.EVERYTHING).put((byte) part);
+            }
+            span.setPlaces(ByteString.copyFrom(places.array()));
+        });
+    }
+
+    /** Removes the times from each span. Those of release 0.3 have none. */
+    static void dropTimes(KvStore store) {
+        editSpans(store, IndexProtos.Span.Builder::clearTimes);
+    }
+
+    private static void editSpans(KvStore store, Consumer<IndexProtos.Span.Builder> edit) {
         ConfigPath spans = ConfigPath.parse("/spans");
         SideBranch.ofTree(
                         new TreeOpener(store, TreeSettings.standard()).load(null),
@@ -59,18 +74,9 @@ final class IndexedStores {
                 .commit(tree -> {
                     Tree edited = tree;
                     for (String key : tree.keys(spans).toList()) {
-                        IndexProtos.Span span = (IndexProtos.Span) Objects.requireNonNull(tree.find(spans.with(key)))
-                                .message();
-                        ByteBuffer places = ByteBuffer.allocate(5 * span.getTimesCount());
-                        for (int part = 0; part < span.getTimesCount(); part++) {
-                            places.putInt(ChangedPathHashes.EVERYTHING).put((byte) part);
-                        }
-                        edited = edited.put(
-                                spans.with(key),
-                                span.toBuilder()
-                                        .setPlaces(ByteString.copyFrom(places.array()))
-                                        .build(),
-                                false);
+                        IndexProtos.Span.Builder span = ((IndexProtos.Span) tree.read(spans.with(key), 0)).toBuilder();
+                        edit.accept(span);
+                        edited = edited.put(spans.with(key), span.build(), false);
                     }
                     return edited;
                 });

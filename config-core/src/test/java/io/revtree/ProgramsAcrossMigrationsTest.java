@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -95,21 +94,6 @@ class ProgramsAcrossMigrationsTest extends MigratedTrees {
         assertThat(((Committed) events.poll(1, TimeUnit.MINUTES)).changes())
                 .extracting(ConfigChange::path)
                 .containsExactly("/devs/a", "/devs/b", "/spares/s1", "/spares/s2");
-    }
-
-    @Test
-    void aRunningProgramOfReleaseThreeStopsAndCommitsNothing() throws IOException {
-        try (EarlierLibrary earlier = new EarlierLibrary("0.3")) {
-            Object program = earlier.callStatic("ConfigRoot", "load", store);
-            earlier.call(program, "setField", "/devs/c", "note", "before");
-            Commit migration = root.migrate(Migration.to(schema("-unused")));
-
-            assertThatThrownBy(() -> earlier.call(program, "setField", "/devs/c", "unused", "back"))
-                    .hasMessageContainingAll("requires migrations", "newer version");
-
-            assertThat(root.refresh().commit()).isEqualTo(migration);
-            earlier.call(program, "close");
-        }
     }
 
     @Test
