@@ -88,8 +88,6 @@
     <version.h2>2.5.252</version.h2>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.jackson>2.23.1</version.jackson>
-    <!-- That of the newest Spring Boot, which supplies it. -->
-    <version.jackson-3>3.1.9</version.jackson-3>
     <version.jedis>8.0.2</version.jedis>
     <version.jetcd>0.8.7</version.jetcd>
     <!-- The newest one of which jetty-ee10-servlet is to be had. -->
@@ -114,8 +112,7 @@
     <version.slf4j>2.0.20</version.slf4j>
     <version.snakeyaml>2.7</version.snakeyaml>
     <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
-    <version.spring-boot-3>3.5.16</version.spring-boot-3>
-    <version.spring-boot-4>4.2.1</version.spring-boot-4>
+    <version.spring-boot>4.2.1</version.spring-boot>
     <version.tink>1.24.0</version.tink>
     <version.zstd>1.6.0-3</version.zstd>
 
@@ -352,12 +349,6 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
-        <artifactId>revtree-spring-boot-starter</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.revtree</groupId>
         <artifactId>examples</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -452,10 +443,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!--
-          The clients bring Netty 4.1 and 4.2 mixed. A store may name only modules that 4.1 has too: Spring Boot 3.5 selects 4.1,
-          and a module that is new in 4.2 would duplicate its classes.
-        -->
+        <!-- The clients bring Netty 4.1 and 4.2 mixed. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${version.netty}</version>
@@ -1096,7 +1084,6 @@
         </file>
       </activation>
       <modules>
-        <module>integration-tests/spring-boot-4-tests</module>
         <module>examples/inventory-service</module>
         <module>integration-tests</module>
         <module>benchmarks</module>

@@ -12,9 +12,9 @@
 
   <artifactId>revtree-client-spring-boot-starter</artifactId>
   <name>Revtree client starter for Spring Boot</name>
-  <description>The client of a Revtree server as a bean of Spring Boot 3.5 and 4.</description>
+  <description>The client of a Revtree server as a bean of Spring Boot.</description>
 
-  <!-- The tests are in revtree-spring-boot-starter, whose tests run on both versions of Boot. -->
+  <!-- The tests are in revtree-spring-boot-starter. -->
 
   <properties>
     <!-- Javadoc reads the class path: this is not a module, and depends on modules. -->
@@ -24,10 +24,9 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- The oldest Boot that works. The module spring-boot-4-tests runs the same tests on the newest one. -->
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${version.spring-boot-3}</version>
+        <version>${version.spring-boot}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -49,7 +48,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
+      <artifactId>spring-boot-health</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -57,19 +56,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <!-- Health checks of Boot 4 are in an artifact of their own. It is only compiled against. -->
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-health</artifactId>
-      <version>${version.spring-boot-4}</version>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -84,7 +70,7 @@
               <!-- Writes the descriptions of the properties for editors. -->
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>${version.spring-boot-3}</version>
+              <version>${version.spring-boot}</version>
             </path>
           </annotationProcessorPaths>
         </configuration>

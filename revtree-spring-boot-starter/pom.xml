@@ -12,7 +12,7 @@
 
   <artifactId>revtree-spring-boot-starter</artifactId>
   <name>Revtree starter for Spring Boot</name>
-  <description>A configuration tree as beans of Spring Boot 3.5 and 4.</description>
+  <description>A configuration tree as beans of Spring Boot.</description>
 
   <properties>
     <!-- Javadoc reads the class path: this is not a module, and depends on modules. -->
@@ -24,10 +24,9 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- The oldest Boot that works. The module spring-boot-4-tests runs the same tests on the newest one. -->
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${version.spring-boot-3}</version>
+        <version>${version.spring-boot}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -87,7 +86,7 @@
     <!-- Optional dependencies of an application. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -96,28 +95,13 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-sql</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <!-- Health checks of Boot 4 are in an artifact of their own. It is only compiled against. -->
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-health</artifactId>
-      <version>${version.spring-boot-4}</version>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- Boot 4 has Jackson 3. -->
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>${version.jackson-3}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -137,9 +121,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-webmvc-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The clients of Revtree's stores, to see what Boot makes of them. -->
-      <groupId>org.apache.cassandra</groupId>
-      <artifactId>java-driver-core</artifactId>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-cassandra</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -189,20 +178,9 @@
               <!-- Writes the descriptions of the properties for editors. -->
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>${version.spring-boot-3}</version>
+              <version>${version.spring-boot}</version>
             </path>
           </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.springframework.boot:spring-boot-health</classpathDependencyExclude>
-            <!-- With it, Boot demands a database. The projects in integration-tests/consumers have one. -->
-            <classpathDependencyExclude>org.springframework:spring-jdbc</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -215,13 +193,6 @@
             </manifestEntries>
           </archive>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -12,7 +12,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/** Reports whether the store answers, for Spring Boot 4. */
+/** Reports whether the store answers. */
 @AutoConfiguration(after = RevtreeAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
 @ConditionalOnBean(ConfigRoot.class)

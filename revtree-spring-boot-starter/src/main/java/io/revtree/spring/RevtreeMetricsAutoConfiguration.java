@@ -17,10 +17,7 @@ import org.springframework.context.annotation.Lazy;
 /** Records the metrics of the tree, if the application has a registry for them. */
 @AutoConfiguration(
         before = RevtreeAutoConfiguration.class,
-        afterName = {
-            "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
-            "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
-        })
+        afterName = "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean(MeterRegistry.class)
 public final class RevtreeMetricsAutoConfiguration {

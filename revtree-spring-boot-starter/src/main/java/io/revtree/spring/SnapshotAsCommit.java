@@ -3,7 +3,7 @@ package io.revtree.spring;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.revtree.Commit;
 
-/** Makes both versions of Jackson write a snapshot, which is a whole tree, as its commit. */
+/** Makes Jackson write a snapshot, which is a whole tree, as its commit. */
 interface SnapshotAsCommit {
 
     @JsonValue

@@ -1,4 +1,4 @@
-/** A configuration tree as beans of Spring Boot 3.5 and 4. */
+/** A configuration tree as beans of Spring Boot. */
 @NullMarked
 package io.revtree.spring;
 

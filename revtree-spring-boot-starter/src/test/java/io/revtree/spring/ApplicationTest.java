@@ -37,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.cassandra.autoconfigure.CassandraAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpStatus;
@@ -164,7 +165,7 @@ class ApplicationTest {
                         "--revtree.url=" + URL,
                         "--revtree.root-type=" + Network.class.getName(),
                         "--management.endpoint.health.show-details=always",
-                        "--management.health.cassandra.enabled=false",
+                        "--spring.autoconfigure.exclude=" + CassandraAutoConfiguration.class.getName(),
                         "--spring.main.banner-mode=off");
     }
 

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
-import org.springframework.test.util.ReflectionTestUtils;
 
-/** Tests the bean of the client. Revtree's server needs a newer Jetty than Boot 3 has, so a stand-in sends one value and hangs up. */
+/** Tests the bean of the client. A stand-in for the server sends one value and hangs up. */
 class ClientBeanTest {
     private static final Adapter XGS = Adapter.newBuilder().setId("xgs").build();
 
@@ -88,9 +88,8 @@ class ClientBeanTest {
 
         reader.run(context -> {
             assertThat(context.getBean(Live.class).get()).isEqualTo(XGS);
-            // The types of health differ between the versions of Boot.
-            Object health = ReflectionTestUtils.invokeMethod(context.getBean("revtreeClientHealthIndicator"), "health");
-            assertThat(health)
+            assertThat(context.getBean("revtreeClientHealthIndicator", HealthIndicator.class)
+                            .health())
                     .asString()
                     .startsWith("UP")
                     .contains("path=/adapters/xgs", "since=", "no server answers");

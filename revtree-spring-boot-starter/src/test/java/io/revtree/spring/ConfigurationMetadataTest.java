@@ -2,12 +2,12 @@ package io.revtree.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the property metadata that editors show. */
 class ConfigurationMetadataTest {
@@ -19,7 +19,7 @@ class ConfigurationMetadataTest {
             JsonNode properties = new ObjectMapper()
                     .readTree(Objects.requireNonNull(metadata))
                     .get("properties");
-            assertThat(properties.findValuesAsText("name"))
+            assertThat(properties.findValuesAsString("name"))
                     .contains(
                             "revtree.url",
                             "revtree.root-type",
@@ -31,7 +31,7 @@ class ConfigurationMetadataTest {
                             "revtree.public-key");
             assertThat(properties)
                     .allSatisfy(
-                            property -> assertThat(property.path("description").asText())
+                            property -> assertThat(property.path("description").asString(""))
                                     .as(property.toString())
                                     .isNotEmpty());
         }

@@ -93,25 +93,11 @@ public final class RevtreeClientAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     @ConditionalOnEnabledHealthIndicator("revtree-client")
-    static final class Boot4Health {
+    static final class HealthConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "revtreeClientHealthIndicator")
         HealthIndicator revtreeClientHealthIndicator(ObjectProvider<RevtreeClient> clients) {
             return () -> Health.up().withDetails(details(clients)).build();
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
-    @org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator("revtree-client")
-    static final class Boot3Health {
-        @Bean
-        @ConditionalOnMissingBean(name = "revtreeClientHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator revtreeClientHealthIndicator(
-                ObjectProvider<RevtreeClient> clients) {
-            return () -> org.springframework.boot.actuate.health.Health.up()
-                    .withDetails(details(clients))
-                    .build();
         }
     }
 }

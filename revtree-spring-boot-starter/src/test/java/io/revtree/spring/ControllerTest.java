@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.http.HttpHeaders;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -12,14 +13,12 @@ import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
 
-/**
- * A test of a controller without the rest of the application. Each version of Boot has its own annotation for that, and
- * so its own subclass.
- */
+/** A test of a controller without the rest of the application. */
+@WebMvcTest
 @InMemoryRevtree
 @ContextConfiguration(classes = ApplicationTest.Application.class)
 @TestPropertySource(properties = "revtree.root-type=io.revtree.examples.access.Network")
-abstract class ControllerTestBase {
+class ControllerTest {
 
     @Autowired
     private MockMvc application;

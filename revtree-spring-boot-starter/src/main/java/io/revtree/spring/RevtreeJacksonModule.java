@@ -1,19 +1,5 @@
 package io.revtree.spring;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.Deserializers;
-import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.StdSerializer;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.CommitId;
@@ -24,17 +10,31 @@ import io.revtree.FieldValue;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import io.revtree.Violation;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.Deserializers;
+import tools.jackson.databind.deser.std.StdDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.StdSerializer;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
-/** Writes and reads protobuf messages with Jackson 2, also within commits, changes and conflicts. */
-final class Jackson2Module extends SimpleModule {
+/** Writes and reads protobuf messages with Jackson, also within commits, changes and conflicts. */
+final class RevtreeJacksonModule extends SimpleModule {
 
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private final MessageJson json;
 
-    Jackson2Module(MessageJson json) {
+    RevtreeJacksonModule(MessageJson json) {
         super("revtree");
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
@@ -54,11 +54,16 @@ final class Jackson2Module extends SimpleModule {
         super.setupModule(context);
         context.addDeserializers(new Deserializers.Base() {
             @Override
-            public @Nullable JsonDeserializer<?> findBeanDeserializer(
-                    JavaType type, DeserializationConfig config, BeanDescription bean) {
-                return GeneratedMessages.isGenerated(type.getRawClass())
+            public @Nullable ValueDeserializer<?> findBeanDeserializer(
+                    JavaType type, DeserializationConfig config, BeanDescription.Supplier bean) {
+                return hasDeserializerFor(config, type.getRawClass())
                         ? new MessageDeserializer(type.getRawClass(), json)
                         : null;
+            }
+
+            @Override
+            public boolean hasDeserializerFor(DeserializationConfig config, Class<?> type) {
+                return GeneratedMessages.isGenerated(type);
             }
         });
     }
@@ -70,9 +75,8 @@ final class Jackson2Module extends SimpleModule {
         }
 
         @Override
-        public void serialize(ConflictValues values, JsonGenerator generator, SerializerProvider provider)
-                throws IOException {
-            provider.defaultSerializeValue(MessageJson.sides(values), generator);
+        public void serialize(ConflictValues values, JsonGenerator generator, SerializationContext provider) {
+            provider.writeValue(generator, MessageJson.sides(values));
         }
     }
 
@@ -83,9 +87,8 @@ final class Jackson2Module extends SimpleModule {
         }
 
         @Override
-        public void serialize(FieldValue value, JsonGenerator generator, SerializerProvider provider)
-                throws IOException {
-            provider.defaultSerializeValue(MessageJson.members(value), generator);
+        public void serialize(FieldValue value, JsonGenerator generator, SerializationContext provider) {
+            provider.writeValue(generator, MessageJson.members(value));
         }
     }
 
@@ -99,9 +102,8 @@ final class Jackson2Module extends SimpleModule {
         }
 
         @Override
-        public void serialize(Message message, JsonGenerator generator, SerializerProvider provider)
-                throws IOException {
-            try (JsonParser parser = FACTORY.createParser(json.write(message))) {
+        public void serialize(Message message, JsonGenerator generator, SerializationContext context) {
+            try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json.write(message))) {
                 parser.nextToken();
                 generator.copyCurrentStructure(parser);
             }
@@ -120,7 +122,7 @@ final class Jackson2Module extends SimpleModule {
         }
 
         @Override
-        public Message deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public Message deserialize(JsonParser parser, DeserializationContext context) {
             return json.read(context.readTree(parser).toString(), prototype);
         }
     }
