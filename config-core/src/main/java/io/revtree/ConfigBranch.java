@@ -451,7 +451,7 @@ public class ConfigBranch extends TreeEditor {
     /**
      * Gives this branch another schema, and converts or removes its values, in one commit. If fields are only removed, a program with the
      * older schema goes on until it sets one of them. Any other migration needs a root without a schema of its own, and stops the programs
-     * that have one. Programs of release 0.3 always stop.
+     * that have one.
      *
      * <p>A migration that can be repeated, as at each start, needs a {@linkplain Migration#named name}. Otherwise each run applies its
      * mappings again. The {@linkplain PreparedMigration#warnings warnings} are logged.

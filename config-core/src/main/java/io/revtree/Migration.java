@@ -50,7 +50,6 @@ public final class Migration {
      *
      * <p>A named migration removes only the fields that it {@linkplain #drop drops}, and the enum values that it {@linkplain #map maps}. It is
      * refused if its schema lacks any other, which may belong to another release. It skips the steps for fields that the branch never had.
-     * Programs of release 0.4 and earlier cannot use a branch with a name.
      *
      * @param name 1 to 100 ASCII letters, digits, dots, underscores and hyphens
      * @return a migration with the same steps and this name

@@ -22,7 +22,7 @@ final class StoreFrames {
     static final int REFUSED = 3;
     static final int INVALID = 4;
 
-    /** Follows the message of an {@link #UNKNOWN_OUTCOME} that reading does not decide. Clients of 0.3 skip it. */
+    /** Follows the message of an {@link #UNKNOWN_OUTCOME} that reading does not decide. */
     static final int UNACKNOWLEDGED = 5;
 
     static final int END = 10;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The plain form of a number or a bool in a secret Value: the byte FF, and then the encoded Value. It is sealed in the place of a text, and
- * revealed with its type. No UTF-8 has that byte, so an earlier release refuses to reveal it, and never takes it for a text.
+ * revealed with its type. No UTF-8 has that byte, so it is never taken for a text.
  */
 final class SecretScalars {
     private static final ByteString PREFIX = ByteString.fromHex("ff");

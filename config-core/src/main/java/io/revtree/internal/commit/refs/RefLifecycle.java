@@ -200,8 +200,8 @@ public final class RefLifecycle {
     }
 
     /**
-     * Sets a side tag that keeps a head and all later commits of its branch, before a commit goes out on that head. A pruner of release
-     * 0.2 sees an ordinary tag, so the tag also stays pending for that commit.
+     * Sets a side tag that keeps a head and all later commits of its branch, before a commit goes out on that head. The tag stays pending for
+     * that commit, so that {@link UnconfirmedTags} finds the commit without the records of deadlines.
      *
      * @param name the name without its end, {@link SideRefs#SINCE}
      */

@@ -206,7 +206,7 @@ public final class RefSnapshot {
         Set<BlobId> commits = expiringCommits(ExpiringRef::pending);
         tags.forEach((ref, tag) -> {
             BlobId pending = tag.pending();
-            // A tag that holds the later commits anyway stays pending only for older programs.
+            // A tag that holds the later commits anyway stays pending only to name one of them.
             if (pending != null && !(SideRefs.holdsSince(ref) && tag.commit() != null)) {
                 commits.add(pending);
             }

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of the ref in which the writers of a contended branch queue for their turns. To every other reader of refs, also
- * to those of earlier releases, it is a pending head that has expired and names no existing commit: it is not a branch,
+ * Value of the ref in which the writers of a contended branch queue for their turns. To every other reader of refs,
+ * it is a pending head that has expired and names no existing commit: it is not a branch,
  * keeps nothing, and a collection deletes it. Its identity as a head never changes, so listings of refs agree while the
  * queue moves.
  *

@@ -27,7 +27,7 @@ import java.util.Set;
  */
 final class RevertedMoves {
 
-    /** Reconcilers of all releases search 200 commits for an earlier state. Half of that is left for merges and for concurrent commits. */
+    /** Reconcilers search 200 commits for an earlier state. Half of that is left for merges and for concurrent commits. */
     private static final int SEARCHED_MAX = 100;
 
     /** The undoing of one commit, with the paths from which and to which it may move nodes. */

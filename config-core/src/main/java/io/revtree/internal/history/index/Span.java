@@ -100,7 +100,7 @@ final class Span {
         return parts;
     }
 
-    /** Returns whether the span records times and rollbacks. Release 0.3 writes neither, but keeps the times of a span that it replaces. */
+    /** Returns whether the span records times and rollbacks. One that release 0.3 has written has no rollbacks, but may have times. */
     boolean hasTimes() {
         return message.getTimesCount() == parts()
                 && !partsWith(new int[] {ChangedPathHashes.MARKS_ROLLBACKS}).isEmpty();

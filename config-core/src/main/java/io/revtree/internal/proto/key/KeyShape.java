@@ -121,7 +121,7 @@ public final class KeyShape {
 
     /**
      * Does the same as {@link #parse} for a segment in a stored reference. It cannot spell an unsigned number as a negative one,
-     * because programs of earlier releases resolve it too.
+     * because that would change the meaning of stored references.
      */
     public @Nullable Key parseReference(String segment) {
         return parse(segment, false);

@@ -182,7 +182,7 @@ final class FolderRecords {
             return false;
         }
         if (sentOn != null) {
-            tags.holdSince(id, sentOn, application.getAnchor());
+            tags.hold(id + SideRefs.SINCE, sentOn);
         }
         return true;
     }

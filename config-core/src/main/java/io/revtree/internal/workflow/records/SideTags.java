@@ -29,7 +29,7 @@ public record SideTags(Repository repository, String prefix) {
         repository.refs().hold(prefix + name, commit);
     }
 
-    /** Sets {@code NAME/since}, which keeps the head on which an announced commit goes out, and all later commits of the branch. */
+    /** Sets {@code NAME/since}, which names an announced commit, and keeps the head on which it goes out and all later commits of the branch. */
     public void holdSince(String name, CommitObject head, ByteString announced) {
         repository.refs().holdSince(prefix + name, head, RecordIds.id(announced));
     }

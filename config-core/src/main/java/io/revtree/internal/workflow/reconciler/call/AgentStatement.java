@@ -27,7 +27,6 @@ public record AgentStatement(
         boolean isLasting,
         boolean hasChangedFile,
         int effects) {
-    /** A header, since servers of release 0.4 refuse unknown parameters. */
     public static final String HEADER = "Revtree-Agent";
 
     public static final int WRITES_FILE = 1;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * The relation of an agent's host to the records of its target, from the mildest to the gravest.
  *
  * <p>A verdict is stored as the error of its target, and the stored format has no other field for it. Each {@link #storedText} is therefore
- * also the stored name of its verdict, which earlier releases read too, and must not be reworded.
+ * also the stored name of its verdict, and must not be reworded.
  */
 enum AgentVerdict {
     AGREES(""),

@@ -103,7 +103,7 @@ public final class LedgerWorkflow implements Workflow {
     private void catchUp(Predicate<String> isFollowed, String name) {
         try {
             Ledger ledger = ledgers.reader(name).ledger();
-            if (isFollowed.test(ledger.branch()) && !Release04Guard.hasOldWaves(ledgers.reader(name))) {
+            if (isFollowed.test(ledger.branch())) {
                 LedgerSnapshot _ = ledger.edit(true, edit -> {});
             }
         } catch (ConfigException e) {

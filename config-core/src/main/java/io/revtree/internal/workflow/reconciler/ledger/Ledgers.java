@@ -221,7 +221,8 @@ public final class Ledgers {
     /** Raises any missing alarms of a reconciler, and returns its last ones, the oldest first. */
     public List<Alarm> alarms(String name) {
         SideBranch<LedgerRecords> side = reader(name).side();
-        // Release 0.3 pauses without an alarm. Every commit raises the missing alarms, so one without edits is enough.
+        // Release 0.3 has stored pauses without an alarm. Every commit raises the missing alarms, so one without edits
+        // is enough.
         if (side.read(stored -> stored != null && raiseInMemory(stored))) {
             LedgerRecords _ = side.commitIfExists(same -> same);
         }
@@ -272,12 +273,6 @@ public final class Ledgers {
             ledger.register();
         }
         return ledger;
-    }
-
-    /** Does the same for an edit that compares the records with the head. */
-    Ledger toCompare(String name) {
-        Release04Guard.refuseIfRunning(name, reader(name));
-        return toEdit(name);
     }
 
     ReconcilerException unknown(String name) {

@@ -233,17 +233,17 @@ public record VisibleReconcilers(
 
     @Override
     public long retry(String name, String path) {
-        return new RetryRequests(ledgers.toCompare(name), visible).retry(path);
+        return new RetryRequests(ledgers.toEdit(name), visible).retry(path);
     }
 
     @Override
     public long retryAll(String name) {
-        return new RetryRequests(ledgers.toCompare(name), visible).retryAll();
+        return new RetryRequests(ledgers.toEdit(name), visible).retryAll();
     }
 
     @Override
     public long giveUp(String name, String path) {
-        return new RetryRequests(ledgers.toCompare(name), visible).giveUp(path);
+        return new RetryRequests(ledgers.toEdit(name), visible).giveUp(path);
     }
 
     @Override
@@ -259,18 +259,18 @@ public record VisibleReconcilers(
 
     @Override
     public void passWave(String name, long rollout, int wave) {
-        new RolloutSteering(ledgers.toCompare(name)).pass(rollout, wave);
+        new RolloutSteering(ledgers.toEdit(name)).pass(rollout, wave);
     }
 
     @Override
     public void stopRollouts(String name, String author) {
         CommitInfo.checkAuthor(author);
-        new RolloutSteering(ledgers.toCompare(name)).stop(author);
+        new RolloutSteering(ledgers.toEdit(name)).stop(author);
     }
 
     @Override
     public FreedTargets free(String name, String path) {
-        return new RolloutSteering(ledgers.toCompare(name)).free(path);
+        return new RolloutSteering(ledgers.toEdit(name)).free(path);
     }
 
     @Override

@@ -154,7 +154,7 @@ public record TargetState(
         return device.hasResult || isRunning() || !device.tried.isEmpty();
     }
 
-    /** Returns the note for the next call. An earlier release records a failure only by its tried state. */
+    /** Returns the note for the next call. An earlier release has recorded a failure only by its tried state. */
     public CallNote note() {
         return device.note instanceof CallNote.None && !device.tried.isEmpty() ? new CallNote.Missing() : device.note;
     }

@@ -63,7 +63,7 @@ public final class LedgerRecords {
         pause = new PauseState(stored);
         alarms = new AlarmLog(tree, stored);
         release04 = new Release04Rollouts(tree, stored);
-        targets = new TargetTable(tree, stored, release04::exist);
+        targets = new TargetTable(tree, stored);
         results = new ResultTable(tree, targets);
         additions = new AdditionLog(stored, this);
         claims = new DeviceClaims(tree, stored);
@@ -382,7 +382,7 @@ public final class LedgerRecords {
         return hasWaves() && !release04.exist();
     }
 
-    /** Returns the features that a program must know to act on these records, sorted. Release 0.4 knows {@code ROLLOUTS}, but not {@code WAVES}. */
+    /** Returns the features that a program must know to act on these records, sorted. */
     private List<String> features() {
         return Stream.of(
                         hasAgents() ? SchemaBody.AGENTS : null,

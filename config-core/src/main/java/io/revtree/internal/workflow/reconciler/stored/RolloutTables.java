@@ -48,7 +48,7 @@ public final class RolloutTables {
     /** @param permits the table that the same transaction edits */
     RolloutTables(Tree tree, Header header, TargetTable permits) {
         this.permits = permits;
-        TargetTable unedited = new TargetTable(tree, header, /* keepsRelease04Stages= */ () -> false);
+        TargetTable unedited = new TargetTable(tree, header);
         RolloutRows rows = new RolloutRows();
         Plan plan = header.getStaging().getPlan();
         targets = new TableMap<>(

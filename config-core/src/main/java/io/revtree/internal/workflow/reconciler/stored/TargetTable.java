@@ -17,7 +17,6 @@ import io.revtree.ledger.LedgerProtos.Plan;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,13 +56,10 @@ public final class TargetTable {
             CallPermit.REPEATED);
 
     private final SideTable<Pending> rows;
-    private final BooleanSupplier keepsRelease04Stages;
     private Counts counts;
 
-    /** @param keepsRelease04Stages tells whether release 0.4 still runs the waves, and needs its marks in the rows */
-    TargetTable(Tree tree, Header header, BooleanSupplier keepsRelease04Stages) {
+    TargetTable(Tree tree, Header header) {
         this.rows = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
-        this.keepsRelease04Stages = keepsRelease04Stages;
         this.counts = new Counts(
                 header.getFailures(),
                 header.getRemovals(),
@@ -131,7 +127,8 @@ public final class TargetTable {
         }
         counts = counts.plus(state, 1);
         Pending.Builder row = encode(state).setKey(key).setHasResult(hasResult);
-        if (stored != null && keepsRelease04Stages.getAsBoolean()) {
+        // A row of release 0.4 can be edited before the takeover reads its stage.
+        if (stored != null && stored.hasStage()) {
             row.setStage(stored.getStage());
         }
         rows.putUnchecked(key, row.build());

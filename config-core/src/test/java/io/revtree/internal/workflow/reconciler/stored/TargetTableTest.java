@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class TargetTableTest {
     }
 
     private static TargetTable tableOf(Tree tree) {
-        return new TargetTable(tree, Header.getDefaultInstance(), () -> false);
+        return new TargetTable(tree, Header.getDefaultInstance());
     }
 
     private static TargetState due(String path) {
@@ -67,7 +66,7 @@ class TargetTableTest {
                 TargetState state = randomState(random);
                 TargetState old = state.isApplied() ? model.remove(state.path()) : model.put(state.path(), state);
 
-                TargetTable edited = new TargetTable(tree, header.build(), () -> false);
+                TargetTable edited = new TargetTable(tree, header.build());
                 assertThat(edited.put(state, state.hasResult())).as(where).isEqualTo(old);
                 tree = edited.table().writeTo(tree);
                 edited.writeTo(header);
@@ -110,7 +109,7 @@ class TargetTableTest {
     }
 
     @Test
-    void theWavesOfRelease04KeepTheirMarksUntilTheyAreTakenOver() {
+    void theStagesOfRelease04OutlastEditsOfTheirRows() {
         Stage.Builder taken = Stage.newBuilder().setRollout(7);
         Tree tree = treeOf(
                 Pending.newBuilder().setKey("/hosts/a").setStage(taken).build(),
@@ -118,17 +117,11 @@ class TargetTableTest {
                         .setKey("/hosts/b")
                         .setStage(taken.setCalled(true).setExempt(true))
                         .build());
-        AtomicBoolean isOfRelease04 = new AtomicBoolean(true);
-        TargetTable table = new TargetTable(tree, Header.getDefaultInstance(), isOfRelease04::get);
+        TargetTable table = tableOf(tree);
 
         PATHS.forEach(path -> table.put(due(path), false));
         assertThat(PATHS).filteredOn(path -> table.isUncalledIn(7, path)).containsExactly("/hosts/a");
         assertThat(PATHS).filteredOn(table::isFreedByRelease04).containsExactly("/hosts/b");
-
-        isOfRelease04.set(false);
-        table.put(due("/hosts/a"), false);
-        table.put(TargetState.applied("/hosts/b"), true);
-        assertThat(PATHS).noneMatch(path -> table.isUncalledIn(7, path) || table.isFreedByRelease04(path));
     }
 
     private static List<List<@Nullable TargetState>> changes(@Nullable TargetTable earlier, TargetTable later) {
