@@ -72,9 +72,8 @@ public interface CommitGuard {
          * @param notIn the region that is left out
          * @return the path; null if there is none
          */
-        default @Nullable String firstEffectiveChange(Region in, Region notIn) {
-            return firstChange(in, notIn);
-        }
+        @Nullable
+        String firstEffectiveChange(Region in, Region notIn);
 
         /**
          * Returns a layer from which the change lets a node inherit more than the author may know. A driver would get these values.
@@ -83,8 +82,7 @@ public interface CommitGuard {
          * @param revealable those of them from which it may newly inherit a secret
          * @return the path of the layer, which need not exist; empty for an unreadable one that only gives another secret; null if there is none
          */
-        default @Nullable String firstGainedLayer(Region readable, Region revealable) {
-            return null;
-        }
+        @Nullable
+        String firstGainedLayer(Region readable, Region revealable);
     }
 }

@@ -82,12 +82,8 @@ public interface ConfigEditor extends ConfigView {
      * @throws InvalidPathException if a type has no such field, or a list has no such element
      * @throws TypeMismatchException if the value does not fit the place
      * @throws ShiftedElementException if others change a list at the same time, so that a position may name another element
-     * @throws UnsupportedOperationException from an editor of the program's own that does not override this method
      */
-    default void setField(String path, String field, @Nullable Object value) {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement setField; use Schema.with in edit");
-    }
+    void setField(String path, String field, @Nullable Object value);
 
     /**
      * Adds a child to a container, together with the children that the message contains. A container without keys gets

@@ -36,30 +36,12 @@ public record ConfigPreview(
     }
 
     /**
-     * Creates the preview of a commit that keeps the schema and moves no node.
-     *
-     * @param changes the changes against the newest state of the branch
-     * @param conflicts the conflicts that would prevent the commit
-     * @param violations the first violations that would prevent the commit
-     * @param violationCount the number of all violations
-     * @param changeId the id of the change; null if there is no state that could land
-     */
-    public ConfigPreview(
-            List<ConfigChange> changes,
-            List<Conflict> conflicts,
-            List<Violation> violations,
-            long violationCount,
-            @Nullable ChangeId changeId) {
-        this(changes, conflicts, violations, violationCount, changeId, List.of(), Map.of());
-    }
-
-    /**
      * Creates a preview without violations and without a change id.
      *
      * @param changes the changes against the newest state of the branch
      * @param conflicts the conflicts that would prevent the commit
      */
     public ConfigPreview(List<ConfigChange> changes, List<Conflict> conflicts) {
-        this(changes, conflicts, List.of(), 0, null);
+        this(changes, conflicts, List.of(), 0, null, List.of(), Map.of());
     }
 }

@@ -123,12 +123,8 @@ public interface ConfigView {
      * @return the value, which is unset if a field, entry or member on the way is absent. Its own path names elements by their positions
      * @throws NodeNotFoundException if there is no such node
      * @throws InvalidPathException if a type has no such field, or a list has no such element
-     * @throws UnsupportedOperationException from a view of the program's own that does not override this method
      */
-    default FieldValue getField(String path, String field) {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement getField; pass the node to Schema.get");
-    }
+    FieldValue getField(String path, String field);
 
     /**
      * Returns all children of a container, without the children below them.

@@ -31,26 +31,6 @@ public record Conflict(
         @Nullable CommitId reverted) {
 
     /**
-     * Creates a conflict that names no commit.
-     *
-     * @param path the absolute path of the node
-     * @param field the field; empty if the whole node conflicts
-     * @param base the node in the common ancestor, or null
-     * @param ours the node on the branch that is merged into, or null
-     * @param theirs the node on the side that is merged, or null
-     * @param values the value of the field on each side
-     */
-    public Conflict(
-            String path,
-            String field,
-            @Nullable Message base,
-            @Nullable Message ours,
-            @Nullable Message theirs,
-            ConflictValues values) {
-        this(path, field, base, ours, theirs, values, null);
-    }
-
-    /**
      * Creates a conflict without values.
      *
      * @param path the absolute path of the node
@@ -61,7 +41,7 @@ public record Conflict(
      */
     public Conflict(
             String path, String field, @Nullable Message base, @Nullable Message ours, @Nullable Message theirs) {
-        this(path, field, base, ours, theirs, ConflictValues.NONE);
+        this(path, field, base, ours, theirs, ConflictValues.NONE, null);
     }
 
     @Override

@@ -16,16 +16,4 @@ public record LeafOrigin(
         String pointer,
         Commit commit,
         boolean isInexact,
-        @Nullable String layer) {
-
-    /**
-     * Creates the exact origin of an own leaf.
-     *
-     * @param field the place of the leaf
-     * @param pointer the same place in the JSON of the node
-     * @param commit the commit that gave the leaf its present value
-     */
-    public LeafOrigin(FieldPath field, String pointer, Commit commit) {
-        this(field, pointer, commit, false, null);
-    }
-}
+        @Nullable String layer) {}

@@ -26,23 +26,11 @@ public record LogQuery(
         @Nullable String message) {
 
     /** The query that selects every commit. */
-    public static final LogQuery ALL = new LogQuery(null, List.of(), null, null);
+    public static final LogQuery ALL = new LogQuery(null, List.of(), null, null, null);
 
     /** Copies the list of authors. */
     public LogQuery {
         authors = List.copyOf(authors);
-    }
-
-    /**
-     * Creates a query for commits with any message.
-     *
-     * @param path the place that a commit must have changed; null for any change
-     * @param authors texts of which the author must contain one; empty for all authors
-     * @param since the earliest time of a commit; null for no limit
-     * @param until the latest time of a commit; null for no limit
-     */
-    public LogQuery(@Nullable String path, List<String> authors, @Nullable Instant since, @Nullable Instant until) {
-        this(path, authors, since, until, null);
     }
 
     /**

@@ -26,23 +26,13 @@ public record PageRequest(@Nullable String after, int limit, String beginning) {
     }
 
     /**
-     * Creates a request for children with any keys.
-     *
-     * @param after the key after which the page begins, written as in a path; null for the first page
-     * @param limit greatest number of children on the page, 1 to 100,000
-     */
-    public PageRequest(@Nullable String after, int limit) {
-        this(after, limit, "");
-    }
-
-    /**
      * Returns a request for the first page.
      *
      * @param limit greatest number of children on the page, 1 to 100,000
      * @return the request
      */
     public static PageRequest first(int limit) {
-        return new PageRequest(null, limit);
+        return new PageRequest(null, limit, "");
     }
 
     /**
@@ -53,7 +43,7 @@ public record PageRequest(@Nullable String after, int limit, String beginning) {
      * @return the request
      */
     public static PageRequest after(String key, int limit) {
-        return new PageRequest(key, limit);
+        return new PageRequest(key, limit, "");
     }
 
     /**

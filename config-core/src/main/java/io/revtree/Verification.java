@@ -31,44 +31,6 @@ public record Verification(
     public static final int FAULTS_MAX = 1000;
 
     /**
-     * Creates a result without damaged records.
-     *
-     * @param whole totals of what was read, and of the faults
-     * @param faults the faults in the order in which they were found
-     * @param repaired objects and refs that were taken from the other store
-     * @param takenRefs names of the refs among them
-     * @param harmComplete whether each fault has all affected commits
-     * @param harmless one fault for each damaged index
-     */
-    public Verification(
-            VerifyProgress whole,
-            List<VerifyFault> faults,
-            long repaired,
-            List<String> takenRefs,
-            boolean harmComplete,
-            List<VerifyFault> harmless) {
-        this(whole, faults, repaired, takenRefs, harmComplete, harmless, List.of());
-    }
-
-    /**
-     * Creates a result without harmless faults.
-     *
-     * @param whole totals of what was read, and of the faults
-     * @param faults the faults in the order in which they were found
-     * @param repaired objects and refs that were taken from the other store
-     * @param takenRefs names of the refs among them
-     * @param harmComplete whether each fault has all affected commits
-     */
-    public Verification(
-            VerifyProgress whole,
-            List<VerifyFault> faults,
-            long repaired,
-            List<String> takenRefs,
-            boolean harmComplete) {
-        this(whole, faults, repaired, takenRefs, harmComplete, List.of());
-    }
-
-    /**
      * Returns whether no faults are left, perhaps after a repair. Harmless ones do not count.
      *
      * @return whether the store is sound

@@ -25,19 +25,6 @@ public record Violation(
         List<String> related) {
 
     /**
-     * Creates a violation that tells of its own node alone.
-     *
-     * @param path the absolute path of the node
-     * @param field the field path; empty for the node as a whole
-     * @param rule the name of the rule
-     * @param message the problem and its remedy
-     * @param value the refused value as JSON; null for none
-     */
-    public Violation(String path, String field, String rule, String message, @Nullable String value) {
-        this(path, field, rule, message, value, List.of());
-    }
-
-    /**
      * Creates a violation without a value.
      *
      * @param path the absolute path of the node
@@ -46,7 +33,7 @@ public record Violation(
      * @param message the problem and its remedy
      */
     public Violation(String path, String field, String rule, String message) {
-        this(path, field, rule, message, null);
+        this(path, field, rule, message, null, List.of());
     }
 
     /** Refuses null, so that the check fails and not the program that shows its violations. */

@@ -114,7 +114,7 @@ class LogTest {
             String author = List.of("", "ANN", "^ann$", "^j", "n$").get(random.nextInt(5));
             Instant since = start.plusSeconds(random.nextInt(130) - 20).plusNanos(random.nextInt(2));
             Instant until = since.plusSeconds(random.nextInt(80) - 5).minusNanos(random.nextInt(3));
-            LogQuery query = new LogQuery(path, List.of(author), since, until);
+            LogQuery query = new LogQuery(path, List.of(author), since, until, null);
 
             List<Commit> expected = (path == null ? root.log() : root.log(path))
                     .filter(commit -> author.isEmpty()

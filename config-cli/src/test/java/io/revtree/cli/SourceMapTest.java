@@ -17,6 +17,7 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SourceMap;
 import io.revtree.service.yaml.YamlText;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -182,7 +183,7 @@ class SourceMapTest {
             /listeners/web | name           |         | f:7:9
             """)
     void afterAMergeAPositionOnlyCountsWithTheSameValue(String path, String field, String value, String location) {
-        Violation violation = new Violation(path, field, "rule", "message", value);
+        Violation violation = new Violation(path, field, "rule", "message", value, List.of());
 
         assertThat(String.valueOf(map(new YamlText(YAML)).locate(violation, true)))
                 .isEqualTo(location);

@@ -47,26 +47,4 @@ public record FolderReport(
         emptyPatterns = List.copyOf(emptyPatterns);
         handedOver = List.copyOf(handedOver);
     }
-
-    /**
-     * Creates a report in which no node is left to another folder.
-     *
-     * @param base the origin of the base
-     * @param baseCommit the commit of the base; null without one
-     * @param drift the differences that stay
-     * @param removals the nodes that stay although their files are gone
-     * @param emptyPatterns the patterns without any file
-     * @param alreadyApplied the commit that has made the expected change before; otherwise null
-     * @param isEdited whether the files differ from the base
-     */
-    public FolderReport(
-            Base base,
-            @Nullable CommitId baseCommit,
-            List<ConfigChange> drift,
-            List<String> removals,
-            List<String> emptyPatterns,
-            @Nullable CommitId alreadyApplied,
-            boolean isEdited) {
-        this(base, baseCommit, drift, removals, emptyPatterns, alreadyApplied, isEdited, List.of());
-    }
 }

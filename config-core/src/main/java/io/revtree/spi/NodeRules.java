@@ -20,25 +20,14 @@ public interface NodeRules {
     record Breach(FieldPath field, String rule, String message, List<FieldPath> values) {}
 
     /**
-     * Checks one node.
-     *
-     * @param own the encoded own fields, which must not be changed
-     * @param children returns the number of children in the child field with a number
-     * @return the broken rules, in an order that only depends on the node
-     */
-    List<Breach> check(byte[] own, IntToLongFunction children);
-
-    /**
      * Checks one node with a bound on the work. A rule that would exceed the bound is broken.
      *
-     * @param own the encoded own fields
+     * @param own the encoded own fields, which must not be changed
      * @param children returns the number of children in the field with a number
      * @param spareSteps the steps that rules may take beyond those in proportion to their values; the check subtracts what it uses
-     * @return the broken rules
+     * @return the broken rules, in an order that only depends on the node
      */
-    default List<Breach> check(byte[] own, IntToLongFunction children, AtomicLong spareSteps) {
-        return check(own, children);
-    }
+    List<Breach> check(byte[] own, IntToLongFunction children, AtomicLong spareSteps);
 
     /**
      * Returns whether a rule reads the presence or the number of the children in a field.

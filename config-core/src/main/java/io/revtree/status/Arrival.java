@@ -30,26 +30,6 @@ public record Arrival(
         List<String> excused) {
 
     /**
-     * Creates an arrival without halted and absent targets.
-     *
-     * @param commit see {@link #commit()}
-     * @param isOnBranch see {@link #isOnBranch()}
-     * @param targets see {@link #targets()}
-     * @param waiting see {@link #waiting()}
-     * @param failing see {@link #failing()}
-     * @param takenBackBy see {@link #takenBackBy()}
-     */
-    public Arrival(
-            CommitId commit,
-            boolean isOnBranch,
-            long targets,
-            long waiting,
-            long failing,
-            @Nullable CommitId takenBackBy) {
-        this(commit, isOnBranch, targets, waiting, failing, takenBackBy, 0, List.of(), List.of());
-    }
-
-    /**
      * Returns whether every target has been applied from this commit or a later one, or needs no call for it. The arrival of a
      * commit that was rolled back is never complete, because the later commits lack its change.
      *

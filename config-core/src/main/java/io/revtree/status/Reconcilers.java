@@ -146,9 +146,7 @@ public interface Reconcilers {
      * @return the number of these targets
      * @throws ReconcilerException if there is none
      */
-    default long giveUp(String name, String path) {
-        throw withoutRollouts();
-    }
+    long giveUp(String name, String path);
 
     /**
      * Stops new calls until {@link #resume}. Open calls go on.
@@ -173,9 +171,7 @@ public interface Reconcilers {
      * @param wave the {@linkplain Rollout#wave wave} that the caller has seen, so that no other one is passed by accident
      * @throws ReconcilerException if that is not the present wave of an open roll-out
      */
-    default void passWave(String name, long rollout, int wave) {
-        throw withoutRollouts();
-    }
+    void passWave(String name, long rollout, int wave);
 
     /**
      * Halts all open roll-outs, each until {@link #passWave}. Open calls and rollbacks go on.
@@ -184,9 +180,7 @@ public interface Reconcilers {
      * @param author who stops them, for the status
      * @throws ReconcilerException if no roll-out is open
      */
-    default void stopRollouts(String name, String author) {
-        throw withoutRollouts();
-    }
+    void stopRollouts(String name, String author);
 
     /**
      * Lets the held targets at or below a path get their present state at once, whatever the waves and the window say.
@@ -196,14 +190,7 @@ public interface Reconcilers {
      * @return the number of these targets, and the commits that they get
      * @throws ReconcilerException if the reconciler has no waves, or there is no such target
      */
-    default FreedTargets free(String name, String path) {
-        throw withoutRollouts();
-    }
-
-    private UnsupportedOperationException withoutRollouts() {
-        return new UnsupportedOperationException(
-                getClass().getName() + " does not steer roll-outs; use ConfigRoot.reconcilers()");
-    }
+    FreedTargets free(String name, String path);
 
     /**
      * Deletes all records of a reconciler. The next one with this name calls every target, and knows of no removed one.

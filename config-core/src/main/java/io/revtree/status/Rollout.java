@@ -2,7 +2,6 @@ package io.revtree.status;
 
 import io.revtree.CommitId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,119 +40,6 @@ public record Rollout(
         List<String> heldPlaces,
         long held,
         List<Step> steps) {
-
-    /**
-     * Creates a roll-out. Without steps, as from a server of release 0.5, each wave is a step.
-     *
-     * @param number see {@link #number()}
-     * @param commit see {@link #commit()}
-     * @param began see {@link #began()}
-     * @param wave see {@link #wave()}
-     * @param phase see {@link #phase()}
-     * @param until see {@link #until()}
-     * @param reason see {@link #reason()}
-     * @param error see {@link #error()}
-     * @param causes see {@link #causes()}
-     * @param waves see {@link #waves()}
-     * @param last see {@link #last()}
-     * @param carries see {@link #carries()}
-     * @param heldPlaces see {@link #heldPlaces()}
-     * @param held see {@link #held()}
-     * @param steps see {@link #steps()}
-     */
-    public Rollout {
-        steps = steps.isEmpty() ? stepsOf(waves, wave) : steps;
-    }
-
-    private static List<Step> stepsOf(List<Wave> waves, int present) {
-        List<Step> steps = new ArrayList<>();
-        for (Wave wave : waves) {
-            int number = steps.size() + 1;
-            steps.add(new Step(number, wave.targets, wave.applied, wave.failed, wave.value, number == present));
-        }
-        return List.copyOf(steps);
-    }
-
-    /**
-     * Creates a roll-out in which each wave is a step.
-     *
-     * @param number see {@link #number()}
-     * @param commit see {@link #commit()}
-     * @param began see {@link #began()}
-     * @param wave see {@link #wave()}
-     * @param phase see {@link #phase()}
-     * @param until see {@link #until()}
-     * @param reason see {@link #reason()}
-     * @param error see {@link #error()}
-     * @param causes see {@link #causes()}
-     * @param waves see {@link #waves()}
-     * @param last see {@link #last()}
-     * @param carries see {@link #carries()}
-     * @param heldPlaces see {@link #heldPlaces()}
-     * @param held see {@link #held()}
-     */
-    public Rollout(
-            long number,
-            CommitId commit,
-            Instant began,
-            int wave,
-            Phase phase,
-            @Nullable Instant until,
-            @Nullable String reason,
-            @Nullable String error,
-            List<String> causes,
-            List<Wave> waves,
-            long last,
-            List<String> carries,
-            List<String> heldPlaces,
-            long held) {
-        this(
-                number,
-                commit,
-                began,
-                wave,
-                phase,
-                until,
-                reason,
-                error,
-                causes,
-                waves,
-                last,
-                carries,
-                heldPlaces,
-                held,
-                List.of());
-    }
-
-    /**
-     * Creates a roll-out without the names of its changes.
-     *
-     * @param number see {@link #number()}
-     * @param commit see {@link #commit()}
-     * @param began see {@link #began()}
-     * @param wave see {@link #wave()}
-     * @param phase see {@link #phase()}
-     * @param until see {@link #until()}
-     * @param reason see {@link #reason()}
-     * @param error see {@link #error()}
-     * @param causes see {@link #causes()}
-     * @param waves see {@link #waves()}
-     * @param last see {@link #last()}
-     */
-    public Rollout(
-            long number,
-            CommitId commit,
-            Instant began,
-            int wave,
-            Phase phase,
-            @Nullable Instant until,
-            @Nullable String reason,
-            @Nullable String error,
-            List<String> causes,
-            List<Wave> waves,
-            long last) {
-        this(number, commit, began, wave, phase, until, reason, error, causes, waves, last, List.of(), List.of(), 0);
-    }
 
     /** The state of the present wave of a roll-out. */
     public enum Phase {

@@ -34,18 +34,16 @@ public interface Target<M extends Message> {
      *
      * @return the path; null in any other call
      */
-    default @Nullable String movedTo() {
-        return null;
-    }
+    @Nullable
+    String movedTo();
 
     /**
      * Returns the old path of a node that has moved, until a call for its new path has succeeded.
      *
      * @return the path; null in any other call
      */
-    default @Nullable String movedFrom() {
-        return null;
-    }
+    @Nullable
+    String movedFrom();
 
     /**
      * Returns the state that the device is to have.
@@ -70,9 +68,8 @@ public interface Target<M extends Message> {
      *
      * @return the node with everything below it; null if there is no such state
      */
-    default @Nullable M tried() {
-        return null;
-    }
+    @Nullable
+    M tried();
 
     /**
      * Returns whether the device is known to have the {@link #applied} state.
@@ -95,9 +92,7 @@ public interface Target<M extends Message> {
      *
      * @return their paths, each once; none for a removed target and in a tree without rules
      */
-    default List<String> references() {
-        return List.of();
-    }
+    List<String> references();
 
     /**
      * Returns the commit that all reads of this call see.

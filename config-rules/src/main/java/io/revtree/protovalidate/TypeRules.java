@@ -48,11 +48,6 @@ final class TypeRules implements NodeRules {
     }
 
     @Override
-    public List<Breach> check(byte[] own, IntToLongFunction children) {
-        return check(own, children, new AtomicLong(Long.MAX_VALUE / 2));
-    }
-
-    @Override
     public List<Breach> check(byte[] own, IntToLongFunction children, AtomicLong spareSteps) {
         Message message;
         try {

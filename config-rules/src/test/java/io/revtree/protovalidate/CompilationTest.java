@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** The rules of single nodes, as the tree gets them. */
@@ -35,7 +36,10 @@ class CompilationTest {
                 compile(Plant.getDefaultInstance(), "values.plant.Plant.racks", "values.plant.Plant.office")
                         .get("values.plant.Plant"));
 
-        assertThat(plant.check(new byte[0], field -> field == Plant.RACKS_FIELD_NUMBER ? Long.MAX_VALUE : 1))
+        assertThat(plant.check(
+                        new byte[0],
+                        field -> field == Plant.RACKS_FIELD_NUMBER ? Long.MAX_VALUE : 1,
+                        new AtomicLong(Integer.MAX_VALUE)))
                 .map(breach -> breach.rule() + " " + breach.values())
                 .containsExactly("plant.capacity [racks, places]", "repeated.max_items [racks]");
     }
@@ -64,7 +68,7 @@ class CompilationTest {
         String speed = "2865";
 
         assertThat(List.of(note, note + speed, speed + note, speed + "4a01ff", "4a0261"))
-                .flatMap(hex -> port.check(HexFormat.of().parseHex(hex), field -> 0))
+                .flatMap(hex -> port.check(HexFormat.of().parseHex(hex), field -> 0, new AtomicLong(Integer.MAX_VALUE)))
                 .map(NodeRules.Breach::rule)
                 .containsExactly("uint32.lte", "uint32.lte", "encoding", "encoding");
     }

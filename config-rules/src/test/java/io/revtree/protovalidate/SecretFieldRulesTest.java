@@ -19,6 +19,7 @@ import io.revtree.spi.RuleCompiler;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class SecretFieldRulesTest {
     }
 
     private static List<String> breaches(Vault.Builder vault) {
-        return VAULT.check(vault.build().toByteArray(), field -> 0).stream()
+        return VAULT.check(vault.build().toByteArray(), field -> 0, new AtomicLong(Integer.MAX_VALUE)).stream()
                 .map(breach -> breach.values() + " " + breach.rule() + ": " + breach.message())
                 .toList();
     }

@@ -38,6 +38,7 @@ import io.revtree.trees.estate.Quota;
 import io.revtree.trees.estate.Shaping;
 import io.revtree.trees.estate.Site;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,8 @@ class ReferencesTest {
                         "profile",
                         "refers_to",
                         "refers to /profiles/office, which would be removed; change this reference first",
-                        "\"office\""));
+                        "\"office\"",
+                        List.of()));
 
         root.transactVoid(edits -> {
             edits.remove("/profiles/office");

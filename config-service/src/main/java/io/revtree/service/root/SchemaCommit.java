@@ -139,7 +139,9 @@ final class SchemaCommit {
                 throw e;
             }
             return Outcome.previewed(
-                    new ConfigPreview(List.of(), List.of(), e.violations(), e.violationCount(), null), 0);
+                    new ConfigPreview(
+                            List.of(), List.of(), e.violations(), e.violationCount(), null, List.of(), Map.of()),
+                    0);
         } catch (SchemaMismatchException e) {
             if (!request.isDryRun()) {
                 throw e;

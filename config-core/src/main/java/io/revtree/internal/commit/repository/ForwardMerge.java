@@ -111,7 +111,8 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                     node(converted.get(0), path),
                     node(isOursOlder ? older : ours.tree, path),
                     node(isOursOlder ? theirs.tree : older, path),
-                    ConflictValues.of(value(bases.get(0), edit), value(ours, edit), value(theirs, edit)));
+                    ConflictValues.of(value(bases.get(0), edit), value(ours, edit), value(theirs, edit)),
+                    null);
             MergeChoice choice = decide.apply(conflict);
             if (choice == MergeChoice.LEAVE) {
                 left.add(conflict);

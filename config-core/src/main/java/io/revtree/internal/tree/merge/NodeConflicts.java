@@ -97,7 +97,7 @@ final class NodeConflicts {
         List<Message> nodes = parsed().stream()
                 .map(node -> (Message) Objects.requireNonNull(node.value()))
                 .toList();
-        return new Conflict(path.toString(), field, nodes.get(0), nodes.get(1), nodes.get(2), values);
+        return new Conflict(path.toString(), field, nodes.get(0), nodes.get(1), nodes.get(2), values, null);
     }
 
     private List<NestedValue> parsed() {

@@ -56,7 +56,8 @@ final class DerivedCheck {
                 rest.repaired(),
                 rest.takenRefs(),
                 rest.harmComplete(),
-                List.copyOf(harmless));
+                List.copyOf(harmless),
+                List.of());
     }
 
     private @Nullable VerifyFault firstFault(String ref, SideHeadRef side) {

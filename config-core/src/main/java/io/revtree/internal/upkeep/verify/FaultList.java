@@ -112,6 +112,6 @@ final class FaultList {
                     affected.listed()));
         }
         boolean complete = faultCount == faults.size() && !sets.isCut() && !checked.hasForgottenFaults();
-        return new Verification(soFar(), List.copyOf(found), repaired, takenRefs, complete);
+        return new Verification(soFar(), List.copyOf(found), repaired, takenRefs, complete, List.of(), List.of());
     }
 }

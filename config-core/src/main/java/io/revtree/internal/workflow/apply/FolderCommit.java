@@ -184,7 +184,7 @@ public final class FolderCommit implements PreparedApply {
                 } catch (SecretException | NodeNotFoundException e) {
                     // The plan is applied, although its files no longer fit the tree.
                     report = new FolderReport(
-                            found.origin(), found.commit(), List.of(), List.of(), List.of(), commit, true);
+                            found.origin(), found.commit(), List.of(), List.of(), List.of(), commit, true, List.of());
                 }
             }
             return commit != null;

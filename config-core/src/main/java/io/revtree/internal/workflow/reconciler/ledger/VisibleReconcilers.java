@@ -77,7 +77,8 @@ public record VisibleReconcilers(
             } catch (CorruptObjectException e) {
                 String problem = "its records or its targets are damaged; run revtree verify"
                         + (visible == NodeSet.ALL ? ": " + e.getMessage() : "");
-                all.add(new ReconcilerStatus(name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem));
+                all.add(new ReconcilerStatus(
+                        name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem, null, null, 0, null));
             }
         }
         return all;
