@@ -6,7 +6,6 @@ import io.revtree.folder.Folders;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
-import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.HistorySearch;
 import io.revtree.internal.commit.repository.MetaRef;
 import io.revtree.internal.commit.repository.Repository;
@@ -208,7 +207,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
-     * Returns the format version of a tree: 1, which every release reads, or 2, which has an index of history.
+     * Returns the format version of a tree: 1, if release 0.1 or 0.2 has created it, or 2, which has an index of history.
      *
      * @param store the store of the tree
      * @return the version
@@ -220,9 +219,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
-     * Upgrades a tree to format version 2. No object and no id changes, and there is no way back. Programs of releases
-     * 0.1 and 0.2 cannot open the tree afterwards, so they must be restarted with the new library; until then, those
-     * that have it open may go on. Others may use the tree meanwhile.
+     * Upgrades a tree to format version 2. No object and no id changes, and there is no way back. Others may use the tree meanwhile.
      *
      * <p>The index of history is built next, which can take minutes. A second call completes an interrupted one.
      *
@@ -1239,23 +1236,6 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder compress(boolean compress) {
             settings.compress = compress;
-            return this;
-        }
-
-        /**
-         * Sets the format version, if the tree is created. The default is 2. Programs of releases 0.1 and 0.2 can only
-         * open version 1, which has no index of history. An existing tree keeps its version until
-         * {@link ConfigRoot#upgrade}.
-         *
-         * @param version 1 or 2
-         * @return this builder
-         */
-        public Builder formatVersion(int version) {
-            if (version < StoreMeta.VERSION_FIRST || version > StoreMeta.VERSION_NEWEST) {
-                throw new IllegalArgumentException("the format version is " + StoreMeta.VERSION_FIRST + " or "
-                        + StoreMeta.VERSION_NEWEST + ", not " + version);
-            }
-            settings.formatVersion = version;
             return this;
         }
 

@@ -389,16 +389,15 @@ class ConfirmedCommitsTest extends WaitingCommits {
         before("/adapters/0", ChangeKind.UPDATE, change -> Sample.set(root.with(ANNA), "1", "joined"));
         assertThatThrownBy(() -> Sample.set(root, "0", "2")).isInstanceOf(RejectedChangeException.class);
 
-        try (KvStore old = Sample.store();
-                ConfigRoot first = ConfigRoot.builder(old)
-                        .formatVersion(1)
-                        .keepDeadlines(true)
-                        .create(Sample.base())) {
-            PreparedCommit edit = first.with(ANNA).prepare(tree -> Sample.set(tree, "0", "2"));
-            assertThatThrownBy(edit::preview).hasMessageContaining("revtree upgrade");
-            assertThatThrownBy(edit::submit).hasMessageContaining("revtree upgrade");
-            assertThat(first.confirmations().settle()).isEmpty();
-            assertThat(first.confirmations().keeper()).isNull();
+        try (KvStore old = Sample.store()) {
+            VersionOne.create(old, Sample.base()).close();
+            try (ConfigRoot first = ConfigRoot.builder(old).keepDeadlines(true).load(Sample.base())) {
+                PreparedCommit edit = first.with(ANNA).prepare(tree -> Sample.set(tree, "0", "2"));
+                assertThatThrownBy(edit::preview).hasMessageContaining("revtree upgrade");
+                assertThatThrownBy(edit::submit).hasMessageContaining("revtree upgrade");
+                assertThat(first.confirmations().settle()).isEmpty();
+                assertThat(first.confirmations().keeper()).isNull();
+            }
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The format version of a tree: its choice, its upgrade, and its way through copies and repairs. */
+/** The format version of a tree: its upgrade, and its way through copies and repairs. */
 class FormatVersionTest {
 
     private final FaultyStore store = FaultyStore.over(Sample.store(), 1);
@@ -35,7 +35,10 @@ class FormatVersionTest {
     }
 
     private void create(int version) {
-        ConfigRoot.builder(store).formatVersion(version).create(Sample.base()).close();
+        ConfigRoot.create(store, Sample.base()).close();
+        if (version == 1) {
+            VersionOne.mark(store);
+        }
     }
 
     private Repository repository() {
@@ -70,7 +73,7 @@ class FormatVersionTest {
     @Test
     void anOldTreeKeepsItsVersionWhateverIsDoneWithIt() {
         create(1);
-        try (ConfigRoot root = ConfigRoot.builder(store).formatVersion(2).open(Sample.base())) {
+        try (ConfigRoot root = ConfigRoot.open(store, Sample.base())) {
             Sample.set(root, "1", "later");
             root.prune(Retention.lastCommits(1));
             root.collectGarbage();
@@ -78,12 +81,6 @@ class FormatVersionTest {
         ConfigRoot.compress(store, true);
 
         assertThat(ConfigRoot.formatVersion(store)).isEqualTo(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 3})
-    void otherVersionsCannotBeChosen(int version) {
-        assertThatThrownBy(() -> create(version)).hasMessage("the format version is 1 or 2, not " + version);
     }
 
     @Test
@@ -100,8 +97,9 @@ class FormatVersionTest {
 
     @Test
     void anUpgradeBuildsTheIndexOfHistoryAlsoIfItIsRepeated() {
-        try (ConfigRoot root =
-                ConfigRoot.builder(store).formatVersion(1).branch("trunk").create(Sample.base())) {
+        ConfigRoot.builder(store).branch("trunk").create(Sample.base()).close();
+        VersionOne.mark(store);
+        try (ConfigRoot root = ConfigRoot.builder(store).branch("trunk").load(Sample.base())) {
             for (int i = 0; i < 300; i++) {
                 Sample.set(root, "1", "v" + i);
             }

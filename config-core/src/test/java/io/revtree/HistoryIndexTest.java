@@ -329,7 +329,8 @@ class HistoryIndexTest {
 
     @Test
     void aTreeOfVersionOneGetsNoIndex() {
-        write(builder(store, SMALL).formatVersion(1), 40);
+        VersionOne.create(store, Sample.base()).close();
+        write(builder(store, SMALL), 40);
 
         assertThat(store.readRef(INDEX)).isNull();
         assertThat(objectsForLog("main")).isGreaterThan(40);

@@ -225,10 +225,14 @@ class MigrationTest extends MigratedTrees {
 
     @Test
     void aTreeOfFormatVersionOneMustBeUpgradedFirst() {
-        try (KvStore first = Sample.store();
-                ConfigRoot tree =
-                        ConfigRoot.builder(first, FIRST).formatVersion(1).create(message(FIRST.root(), START))) {
-            assertThatThrownBy(() -> tree.migrate(dropping("legacy"))).hasMessageContaining("revtree upgrade");
+        try (KvStore first = Sample.store()) {
+            ConfigRoot.builder(first, FIRST)
+                    .create(message(FIRST.root(), START))
+                    .close();
+            VersionOne.mark(first);
+            try (ConfigRoot tree = ConfigRoot.builder(first, FIRST).load()) {
+                assertThatThrownBy(() -> tree.migrate(dropping("legacy"))).hasMessageContaining("revtree upgrade");
+            }
         }
     }
 

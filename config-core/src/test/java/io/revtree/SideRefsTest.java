@@ -360,7 +360,7 @@ class SideRefsTest {
         new RefWriter(other).set(TreeCopier.REF, head("main").id().toBytes());
 
         try (KvStore first = Sample.store()) {
-            ConfigRoot.builder(first).formatVersion(1).create(Sample.note("1")).close();
+            VersionOne.create(first, Sample.note("1")).close();
             ConfigRoot.copy(first, other);
         }
 

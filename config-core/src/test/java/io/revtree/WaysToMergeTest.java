@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
-import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
@@ -18,7 +17,6 @@ import io.revtree.sample.Gateways;
 import io.revtree.store.KvStore;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,11 +62,10 @@ class WaysToMergeTest {
         return schema().deepMerge().mergeKey(ROUTES, "name");
     }
 
-    private void create(Schema.Builder builder, int formatVersion) {
+    private void create(Schema.Builder builder) {
         Schema schema = builder.build();
-        try (ConfigRoot root = ConfigRoot.builder(store, schema)
-                .formatVersion(formatVersion)
-                .create(DynamicMessage.getDefaultInstance(schema.root()))) {
+        try (ConfigRoot root =
+                ConfigRoot.builder(store, schema).create(DynamicMessage.getDefaultInstance(schema.root()))) {
             root.branch("other", "main");
         }
     }
@@ -116,7 +113,7 @@ class WaysToMergeTest {
 
     @Test
     void aProgramWithoutTheOptionsLeavesThemAlsoWhenItBringsFields() {
-        create(deep(), 2);
+        create(deep());
 
         edit("main", schema());
         edit("main", schema(SPARES));
@@ -127,12 +124,10 @@ class WaysToMergeTest {
 
     @Test
     void aProgramThatLacksTheTypesOfAnAnyLeavesTheirKeysAndPolicies() {
-        create(
-                schema().anyTypes(Schema.of(Gateways.Gateway.getDescriptor()).files())
-                        .deepMerge()
-                        .mergeKey("sample.gateway.Host.routes", "name")
-                        .merge("sample.gateway.Match", MergePolicy.ATOMIC),
-                2);
+        create(schema().anyTypes(Schema.of(Gateways.Gateway.getDescriptor()).files())
+                .deepMerge()
+                .mergeKey("sample.gateway.Host.routes", "name")
+                .merge("sample.gateway.Match", MergePolicy.ATOMIC));
 
         edit("main", schema(SPARES));
 
@@ -144,7 +139,7 @@ class WaysToMergeTest {
 
     @Test
     void aProgramWithOtherOptionsBringsOnlyThoseOfItsNewFields() {
-        create(deep(), 2);
+        create(deep());
 
         edit(
                 "main",
@@ -159,7 +154,8 @@ class WaysToMergeTest {
 
     @Test
     void aProgramDoesNotSwitchDeepMergesOnByCommitting() {
-        create(schema(), 1);
+        create(schema());
+        VersionOne.mark(store);
 
         edit("main", deep());
         edit("main", schema(SPARES).deepMerge());
@@ -169,7 +165,7 @@ class WaysToMergeTest {
 
     @Test
     void theTreesKeysHoldForAProgramWithOtherKeysAndNames() {
-        create(deep(), 2);
+        create(deep());
         Schema program = renamed().mergeKey("t.Site.rules", "id").build();
         Descriptor site = program.root().findFieldByName("hosts").getMessageType();
         FieldDescriptor rules = site.findFieldByName("rules");
@@ -184,7 +180,7 @@ class WaysToMergeTest {
 
     @Test
     void theTreeDecidesHowAProgramsTransactionsMerge() {
-        create(schema(), 2);
+        create(schema());
         upgrade("other", deep());
 
         assertThat(editTwoRoutesAtOnce("other", schema())).containsExactly(1, 2);
@@ -213,7 +209,7 @@ class WaysToMergeTest {
 
     @Test
     void anUpgradeChangesWhatItStatesAndKeepsTheRest() {
-        create(deep(), 2);
+        create(deep());
         Schema.Builder newer = schema().mergeKey(HOSTS, "name");
         assertThat(stored().changesTo(newer.build()))
                 .containsExactly("~ field t.Root.hosts = 1: merge key is name; was none");
@@ -225,7 +221,7 @@ class WaysToMergeTest {
 
     @Test
     void keysFollowRenamedMessagesAndFields() {
-        create(deep(), 2);
+        create(deep());
         assertThat(stored().changesTo(renamed().build())).noneMatch(line -> line.contains("merge"));
 
         upgrade("main", renamed());
@@ -235,7 +231,7 @@ class WaysToMergeTest {
 
     @Test
     void switchingAllOffStoresTheSchemaThatNeverHadTheOptions() {
-        create(deep(), 2);
+        create(deep());
         Schema.Builder off = schema().deepMerge(false).mergeKey(ROUTES, "");
         assertThat(stored().changesTo(off.build()))
                 .containsExactly(
@@ -250,7 +246,7 @@ class WaysToMergeTest {
 
     @Test
     void anUpgradeThatStatesNothingNewMakesNoCommit() {
-        create(deep(), 2);
+        create(deep());
         try (ConfigRoot program = open("main", schema())) {
             Commit before = program.head().commit();
 
@@ -260,7 +256,7 @@ class WaysToMergeTest {
 
     @Test
     void aMergeTakesEachOptionFromTheSideThatChangedIt() {
-        create(schema().mergeKey(ROUTES, "name"), 2);
+        create(schema().mergeKey(ROUTES, "name"));
         upgrade("main", schema().deepMerge().mergeKey(ROUTES, ""));
         upgrade("other", schema(SPARES).mergeKey(HOSTS, "name").mergeKey("t.Root.spares", "id"));
 
@@ -271,7 +267,7 @@ class WaysToMergeTest {
 
     @Test
     void aMergeCombinesANewKeyWithARenaming() {
-        create(schema(), 2);
+        create(schema());
         upgrade("main", deep());
         upgrade("other", renamed());
 
@@ -282,7 +278,7 @@ class WaysToMergeTest {
 
     @Test
     void theOptionsOfTheMergingProgramDoNotCount() {
-        create(deep(), 2);
+        create(deep());
         upgrade("main", schema().deepMerge(false));
         edit("other", schema());
 
@@ -295,7 +291,7 @@ class WaysToMergeTest {
 
     @Test
     void twoDifferentChangesOfAKeyConflictUntilOneSideTakesTheOther() {
-        create(deep(), 2);
+        create(deep());
         upgrade("main", schema().mergeKey(ROUTES, "id"));
         upgrade("other", schema().mergeKey(ROUTES, ""));
 
@@ -309,16 +305,9 @@ class WaysToMergeTest {
     }
 
     @Test
-    void aTreeOfVersionOneIsNotCreatedWithDeepMerges() {
-        assertThatThrownBy(() -> create(deep(), 1))
-                .isInstanceOf(SchemaMismatchException.class)
-                .hasMessageContainingAll("deep_merge", "revtree upgrade");
-        assertThat(store.listRefs("")).isEmpty();
-    }
-
-    @Test
     void deepMergesAreRefusedUntilTheTreeIsUpgraded() {
-        create(schema().mergeKey(ROUTES, "name"), 1);
+        create(schema().mergeKey(ROUTES, "name"));
+        VersionOne.mark(store);
         try (ConfigRoot program = open("main", deep())) {
             assertThatThrownBy(() -> program.prepareUpgradeSchema("deep").preview())
                     .hasMessageContaining("revtree upgrade");
@@ -334,11 +323,9 @@ class WaysToMergeTest {
 
     @Test
     void aVersionThatWasSetBackIsFoundWhereverTheSchemaIsMet() {
-        create(schema(), 2);
+        create(schema());
         upgrade("other", deep());
-        byte[] meta = Objects.requireNonNull(store.readRef(StoreMeta.REF));
-        assertThat(store.compareAndSetRef(StoreMeta.REF, meta, StoreMeta.withFormatVersion(meta, 1)))
-                .isTrue();
+        VersionOne.mark(store);
 
         assertThatThrownBy(this::merge).as("fast-forward").hasMessageContaining("revtree upgrade");
         edit("main", schema());

@@ -30,10 +30,6 @@ public class ContendingWriters extends SideBySide {
     @Param({"16x4", "4x4", "2x1"})
     public String writers;
 
-    /** Format version of the tree; empty for that of new trees, which also works with the jar of an earlier release. */
-    @Param("")
-    public String format;
-
     /** Results of all writers together. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
@@ -81,11 +77,7 @@ public class ContendingWriters extends SideBySide {
     private List<Tally> run(int roots) {
         try (KvStore memory = KvStores.open(FreshStore.MEMORY)) {
             DelayingStore store = new DelayingStore(memory, DELAY_MILLIS);
-            ConfigRoot.Builder builder = ConfigRoot.builder(store);
-            if (!format.isEmpty()) {
-                builder = builder.formatVersion(Integer.parseInt(format));
-            }
-            try (ConfigRoot root = builder.create(Fleet.getDefaultInstance())) {
+            try (ConfigRoot root = ConfigRoot.create(store, Fleet.getDefaultInstance())) {
                 BusyWriter.UNITS.fill(root);
             }
             List<BusyWriter> all = IntStream.range(0, roots)

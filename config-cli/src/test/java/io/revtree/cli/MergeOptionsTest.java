@@ -2,6 +2,9 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.VersionOne;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +65,10 @@ class MergeOptionsTest {
 
     @Test
     void switchingOnAsTheManualShowsNeedsAnUpgradeAndWarnsOfOlderPrograms() throws IOException {
-        revtree.run(init("--format-version", "1")).commit();
+        revtree.run(init()).commit();
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store())) {
+            VersionOne.mark(store);
+        }
         assertThat(revtree.run("schema", "--merge-key", "lab.Host.routes=id", "--dry-run")
                         .err())
                 .contains("no effect while deep merges are off");

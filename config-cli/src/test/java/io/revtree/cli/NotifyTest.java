@@ -12,6 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
+import io.revtree.VersionOne;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.reconciler.Driver;
@@ -171,8 +172,7 @@ class NotifyTest {
 
     @Test
     void aTreeOfTheFirstFormatIsRefused() {
-        try (ConfigRoot old =
-                ConfigRoot.builder(KvStores.open("memory:")).formatVersion(1).open(Network.getDefaultInstance())) {
+        try (ConfigRoot old = VersionOne.create(KvStores.open("memory:"), Network.getDefaultInstance())) {
             assertThatThrownBy(() -> TestServers.builder(old)
                             .notifications(receiver("commit"))
                             .start())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.VersionOne;
 import io.revtree.leaks.Contents;
 import io.revtree.leaks.MarkedText;
 import io.revtree.store.KvStore;
@@ -44,7 +45,10 @@ class SecretRemovalTest {
     void commitPlainPasswordsEverywhere() {
         cli = new CommandLineRun(folder).with("REVTREE_STORE", url("inventory"));
         Path schema = cli.file("network.proto", CommandLineRun.NETWORK_SOURCE);
-        run("init", "--schema", schema.toString(), "--root", "access.Network", "--format-version", "1");
+        run("init", "--schema", schema.toString(), "--root", "access.Network");
+        try (KvStore store = KvStores.open(url("inventory"))) {
+            VersionOne.mark(store);
+        }
         run("compress");
         add("olt-01", "release", "main");
         run("tag", "release");

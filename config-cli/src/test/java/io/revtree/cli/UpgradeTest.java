@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.StringValue;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.VersionOne;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.repository.TreeOpener;
@@ -33,35 +34,29 @@ class UpgradeTest {
         }
     }
 
-    private CommandLineRun.Result init(String version) {
-        String schema = new CommandLineRun(folder.resolve("example"))
-                .init()
-                .store()
-                .resolveSibling("network.desc")
-                .toString();
-        return new CommandLineRun(folder)
-                .run("init", "--schema", schema, "--root", "access.Network", "--format-version", version);
+    private CommandLineRun initVersionOne() {
+        CommandLineRun cli = new CommandLineRun(folder).init();
+        inStore(cli, VersionOne::mark);
+        return cli;
     }
 
     @Test
     void aTreeOfVersionOneIsUpgradedOnce() {
-        CommandLineRun cli = new CommandLineRun(folder);
-        init("1").commit();
+        CommandLineRun cli = initVersionOne();
         cli.run("upgrade", "--dry-run").prints("the tree has format version 1");
 
         CommandLineRun.Result upgraded = cli.run("upgrade");
 
         assertThat(upgraded.code()).isZero();
         assertThat(upgraded.err()).contains("indexing history");
-        assertThat(upgraded.out()).contains("format version 2 now", "must be restarted with the new library");
+        assertThat(upgraded.out()).contains("format version 2 now");
         assertThat(cli.run("upgrade").out()).contains("format version 2 already");
         cli.run("upgrade", "--dry-run").prints("the tree has format version 2");
     }
 
     @Test
     void aTreeIsUpgradedThroughTheServerThatHasItOpen() throws IOException {
-        init("1").commit();
-        CommandLineRun cli = new CommandLineRun(folder);
+        CommandLineRun cli = initVersionOne();
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         String admin = tokens.add("anna", Role.ADMIN);
         try (KvStore store = KvStores.open("rocksdb:" + cli.store());
@@ -77,11 +72,6 @@ class UpgradeTest {
 
             assertThat(ConfigRoot.formatVersion(store)).isEqualTo(2);
         }
-    }
-
-    @Test
-    void anUnknownVersionIsWrongUsage() {
-        init("3").fails(2, "--format-version is 1 or 2, not 3");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
+import io.revtree.VersionOne;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.WriterQueueRef;
@@ -21,6 +22,7 @@ import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +50,7 @@ class FairnessTest {
     private final List<Program> programs = new ArrayList<>();
 
     /** Version 1 has no index of history, whose calls of the store would blur those of the turns. */
-    private int formatVersion = 1;
+    private boolean isVersionOne = true;
 
     private Duration readTime = ofMillis(2);
     private Duration writeTime = ofMillis(2);
@@ -70,13 +72,22 @@ class FairnessTest {
         }
 
         Program(UnaryOperator<ConfigRoot.Builder> settings) {
-            Voltha.Builder initial = Voltha.newBuilder();
-            IntStream.range(0, number == 0 ? ADAPTERS : 0)
-                    .forEach(i -> initial.addAdaptersBuilder().setId("a" + i));
+            Clock clock = new SimulatedClock(() -> Instant.EPOCH.plusNanos(scheduler.now()));
+            if (number == 0) {
+                Voltha.Builder initial = Voltha.newBuilder();
+                IntStream.range(0, ADAPTERS)
+                        .forEach(i -> initial.addAdaptersBuilder().setId("a" + i));
+                ConfigRoot.builder(shared, SCHEMA)
+                        .clock(clock)
+                        .create(initial.build())
+                        .close();
+                if (isVersionOne) {
+                    VersionOne.mark(shared);
+                }
+            }
             root = settings.apply(ConfigRoot.builder(store, SCHEMA))
-                    .formatVersion(formatVersion)
-                    .clock(new SimulatedClock(() -> Instant.EPOCH.plusNanos(scheduler.now())))
-                    .open(initial.build());
+                    .clock(clock)
+                    .load();
             programs.add(this);
         }
 
@@ -225,7 +236,7 @@ class FairnessTest {
     @Test
     void processesShareASlowStore() throws Exception {
         writeTime = ofMillis(25);
-        formatVersion = 2;
+        isVersionOne = false;
         simulate(() -> {
             contend(4, 2);
             pass(ofSeconds(6));
@@ -235,7 +246,7 @@ class FairnessTest {
 
     @Test
     void processesShareASideBranch() throws Exception {
-        formatVersion = 2;
+        isVersionOne = false;
         writeTime = ofMillis(5);
         simulate(() -> {
             int[] commits = new int[3];

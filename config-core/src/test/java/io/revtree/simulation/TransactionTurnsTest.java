@@ -10,12 +10,14 @@ import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
 import io.revtree.MergeConflictException;
+import io.revtree.VersionOne;
 import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.sample.LogicalDevice;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,10 +75,14 @@ class TransactionTurnsTest {
                 .addLogicalDevices(LogicalDevice.newBuilder().setId("hot"))
                 .addLogicalDevices(LogicalDevice.newBuilder().setId("quiet"))
                 .build();
+        Clock clock = new SimulatedClock(() -> Instant.EPOCH.plusNanos(scheduler.now()));
+        if (processes.isEmpty()) {
+            ConfigRoot.builder(shared).clock(clock).create(initial).close();
+            VersionOne.mark(shared); // no index of history, which would make some commits wait
+        }
         ConfigRoot root = ConfigRoot.builder(new DistantStore(shared, scheduler, ofMillis(2), ofMillis(2)))
-                .formatVersion(1) // no index of history, which would make some commits wait
-                .clock(new SimulatedClock(() -> Instant.EPOCH.plusNanos(scheduler.now())))
-                .open(initial);
+                .clock(clock)
+                .load(initial);
         processes.add(root);
         return root;
     }

@@ -11,6 +11,7 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.ReconcilerException;
 import io.revtree.TypeMismatchException;
 import io.revtree.UnreadableTreeException;
+import io.revtree.VersionOne;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.status.TargetStatus.State;
@@ -128,7 +129,7 @@ class InstancesTest extends Campuses {
 
     @Test
     void aTreeOfVersionOneHasNoReconcilers() {
-        ConfigRoot root = closing(ConfigRoot.builder(store).formatVersion(1).create(campus(1)));
+        ConfigRoot root = closing(VersionOne.create(store, campus(1)));
 
         assertThatThrownBy(() -> start(root))
                 .isInstanceOf(UnreadableTreeException.class)

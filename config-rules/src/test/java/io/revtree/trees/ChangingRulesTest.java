@@ -414,12 +414,4 @@ class ChangingRulesTest {
                         "Room.nothing: its unique is declared, but no field",
                         "Estate.name: a REAL_TIME field is never stored");
     }
-
-    @Test
-    void rulesNeedFormatVersionTwo() {
-        ConfigRoot.Builder old =
-                ConfigRoot.builder(store, generated().rules().build()).formatVersion(1);
-
-        assertThatThrownBy(() -> old.create(Estate.getDefaultInstance())).hasMessageContaining("a schema with rules");
-    }
 }

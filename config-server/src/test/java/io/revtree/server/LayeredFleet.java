@@ -71,10 +71,7 @@ final class LayeredFleet implements AutoCloseable, AccessPolicy {
                 hosts { id: "x" groups: "vault" }""");
         served = new ServedNetwork(
                 kept,
-                store -> ConfigRoot.builder(store, schema)
-                        .keyring(keys)
-                        .formatVersion(2)
-                        .create(content),
+                store -> ConfigRoot.builder(store, schema).keyring(keys).create(content),
                 builder -> builder.withoutLogin("anna"));
         root = served.root;
     }

@@ -49,9 +49,7 @@ class RandomEffectiveLogTest {
                 defaults { vlan: 1 }
                 groups { id: "g0" base: "b0" } groups { id: "g1" base: "b1" }
                 sites { id: "s" hosts { id: "h0" group: "g0" } hosts { id: "h1" group: "g1" } }""", content);
-        root = ConfigRoot.builder(store, schema("/defaults", "..", "group"))
-                .formatVersion(2)
-                .create(content.build());
+        root = ConfigRoot.builder(store, schema("/defaults", "..", "group")).create(content.build());
     }
 
     @AfterEach

@@ -106,7 +106,6 @@ final class Twin implements AutoCloseable {
         this.keys = keys;
         this.root = settings(ConfigRoot.builder(
                         store, EstateTree.schema(EstateTree.EARLIER_ROOT, keys.publicKey(), inherits)))
-                .formatVersion(2)
                 .salt(new byte[16])
                 .create(DynamicMessage.getDefaultInstance(EstateTree.EARLIER_ROOT));
     }

@@ -25,6 +25,8 @@ import io.revtree.Schema;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.internal.commit.refs.RefWriter;
+import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
@@ -36,6 +38,7 @@ import io.revtree.store.KvStores;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -531,10 +534,17 @@ class ProposalsTest {
         assertThat(commit.author()).isEqualTo("olga");
     }
 
+    private ConfigRoot createVersionOne(KvStore store) {
+        ConfigRoot.create(store, root.getDeep("/")).close();
+        byte[] meta = Objects.requireNonNull(store.readRef(StoreMeta.REF));
+        new RefWriter(store).set(StoreMeta.REF, StoreMeta.withFormatVersion(meta, StoreMeta.VERSION_FIRST));
+        return ConfigRoot.load(store, root.getDeep("/"));
+    }
+
     @Test
     void aTreeOfFormatVersionOneNeedsAnUpgrade() {
         try (KvStore store = KvStores.open("memory:" + UUID.randomUUID());
-                ConfigRoot old = ConfigRoot.builder(store).formatVersion(1).create(root.getDeep("/"))) {
+                ConfigRoot old = createVersionOne(store)) {
             TreeService anna = network.service(old, "anna");
 
             assertThat(anna.proposals().list(true)).isEmpty();

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
         description = {
             "Upgrade the tree to format version 2.",
             "Version 2 adds an index of history, deep merges, rules, secrets, reconcilers, folders, confirmed commits and proposals.",
-            "No object and no id changes, and other programs can use the tree meanwhile. It cannot be undone: programs"
-                    + " of releases 0.1 and 0.2 cannot open the tree afterwards. Running the command again completes the index."
+            "No object and no id changes, and other programs can use the tree meanwhile. It cannot be undone."
+                    + " Running the command again completes the index."
         },
         footer = {"", "Examples:", "  revtree upgrade --dry-run", "  revtree upgrade --store rocksdb:./inventory"})
 public final class UpgradeCommand extends StoreCommand {
@@ -32,8 +32,7 @@ public final class UpgradeCommand extends StoreCommand {
                 return;
             }
             note("upgrading and indexing history; this can take minutes, and may be interrupted and repeated");
-            out.line("the tree has format version 2 " + (ConfigRoot.upgrade(store) ? "now" : "already")
-                    + "; programs of releases 0.1 and 0.2 cannot open it, and must be restarted with the new library");
+            out.line("the tree has format version 2 " + (ConfigRoot.upgrade(store) ? "now" : "already"));
         }
     }
 }

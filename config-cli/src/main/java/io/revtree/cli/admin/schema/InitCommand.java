@@ -84,13 +84,6 @@ public final class InitCommand extends StoreCommand {
                     "Compress each object with zstd if that makes it smaller. Can be changed by revtree compress.")
     private boolean compress;
 
-    @Option(
-            names = "--format-version",
-            paramLabel = "N",
-            description = "Give 1 if releases 0.1 and 0.2 must open the tree too; it then has no index of history"
-                    + " until revtree upgrade. The default is 2.")
-    private int formatVersion = 2;
-
     @Mixin
     private MergeOptions merging = new MergeOptions();
 
@@ -108,9 +101,6 @@ public final class InitCommand extends StoreCommand {
 
     @Override
     protected void run(Output out) {
-        if (formatVersion != 1 && formatVersion != 2) {
-            throw usage("--format-version is 1 or 2, not " + formatVersion);
-        }
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
@@ -134,7 +124,6 @@ public final class InitCommand extends StoreCommand {
                         .author(author.name(terminal()))
                         .message(message)
                         .compress(compress)
-                        .formatVersion(formatVersion)
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             CommitId first = tree.head().commit().id();
             AdviceLines advice = new AdviceLines(terminal(), this::onBranch);

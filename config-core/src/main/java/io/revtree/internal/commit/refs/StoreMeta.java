@@ -30,7 +30,7 @@ public record StoreMeta(
     /** Name of the ref. */
     public static final String REF = "meta";
 
-    /** Format version that every release reads. It has no side branches. */
+    /** Format version of the trees that releases 0.1 and 0.2 have created. It has no side branches. */
     public static final int VERSION_FIRST = 1;
 
     /** Format version of new trees, which may have side branches. */

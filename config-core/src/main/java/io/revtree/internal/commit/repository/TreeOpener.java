@@ -3,7 +3,6 @@ package io.revtree.internal.commit.repository;
 import com.google.protobuf.Message;
 import io.revtree.ContentionException;
 import io.revtree.NoTreeException;
-import io.revtree.SchemaMismatchException;
 import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
 import io.revtree.internal.check.gate.Candidate;
@@ -185,12 +184,6 @@ public final class TreeOpener {
         if (store.readRef(TreeCopier.REF) != null) {
             throw new TreeExistsException("the store holds part of a tree, from an unfinished copy; copy again");
         }
-        if (settings.formatVersion() == StoreMeta.VERSION_FIRST
-                && !schema.required().isEmpty()) {
-            throw new SchemaMismatchException(
-                    "a schema with " + String.join(", ", schema.required())
-                            + " needs format version 2; create the tree with that version, or change its schema after revtree upgrade");
-        }
         ObjectBatch batch = new ObjectBatch(settings.compress());
         StoredObject schemaObject = Schemas.encode(schema);
         schemaObject.addTo(batch);
@@ -254,7 +247,7 @@ public final class TreeOpener {
         long now = CommitObject.micros(settings.clock().instant());
         CommitObject commit = CommitObject.write(tree.id(), schemaId, List.of(), 0, now, info, null, batch);
         return new StoreMeta(
-                settings.formatVersion(),
+                StoreMeta.VERSION_NEWEST,
                 TransactionId.random().toString(),
                 rules,
                 commit.id(),

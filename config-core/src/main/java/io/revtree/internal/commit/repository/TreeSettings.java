@@ -5,7 +5,6 @@ import io.revtree.MergePolicy;
 import io.revtree.internal.check.gate.Check;
 import io.revtree.internal.check.gate.Checks;
 import io.revtree.internal.check.gate.RulesBySchema;
-import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param keyring the private keys of the secrets; null for none
  * @param rules where chunks end; only for a new tree
  * @param compress whether new objects are compressed; only for a new tree
- * @param formatVersion the version of the format; only for a new tree
  */
 public record TreeSettings(
         String author,
@@ -53,8 +51,7 @@ public record TreeSettings(
         List<Check> checks,
         @Nullable Keyring keyring,
         ChunkRules rules,
-        boolean compress,
-        int formatVersion) {
+        boolean compress) {
 
     /** A switch that is off by default. A root that has not chosen warns when the default does harm. */
     public enum Choice {
@@ -141,7 +138,6 @@ public record TreeSettings(
         public @Nullable Keyring keyring;
         public ChunkRules rules = ChunkRules.DEFAULT;
         public boolean compress;
-        public int formatVersion = StoreMeta.VERSION_NEWEST;
 
         /** Returns the settings, which later changes of this builder do not affect. */
         public TreeSettings build() {
@@ -162,8 +158,7 @@ public record TreeSettings(
                     List.copyOf(checks),
                     keyring,
                     rules,
-                    compress,
-                    formatVersion);
+                    compress);
         }
     }
 }

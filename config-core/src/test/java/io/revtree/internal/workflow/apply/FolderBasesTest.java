@@ -15,6 +15,7 @@ import io.revtree.FolderException;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.VersionOne;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.FolderReport;
 import io.revtree.folder.FolderStatus;
@@ -144,7 +145,7 @@ class FolderBasesTest extends Applying {
     @Test
     void aTreeOfFormatVersionOnePlansButDoesNotApply() {
         try (KvStore old = KvStores.open("memory:");
-                ConfigRoot first = ConfigRoot.builder(old).formatVersion(1).create(Gateway.getDefaultInstance())) {
+                ConfigRoot first = VersionOne.create(old, Gateway.getDefaultInstance())) {
             assertThat(plan(first, PRUNE)).containsExactly("ADD " + A, "ADD " + B);
             assertThatThrownBy(prepare(first)::submit).hasMessageContaining("revtree upgrade");
             assertThat(first.folders()
