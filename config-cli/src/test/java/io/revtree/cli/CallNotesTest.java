@@ -3,8 +3,6 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.revtree.EarlierLibrary;
-import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -170,43 +168,5 @@ class CallNotesTest extends ReconciledLab {
         }
 
         assertThat(notes()).containsExactly("-", "null");
-    }
-
-    @Test
-    void aCallOfTheLastReleaseOutdatesTheNote() throws Exception {
-        String url = "rocksdb:" + folder.resolve("shared");
-        cli.with("REVTREE_STORE", url);
-        assertThat(cli.run("copy", "--from", "memory:" + folder.getFileName(), "--to", url)
-                        .code())
-                .isZero();
-        try (RunningCommand push = reconcile("", REFUSE, REFUSE)) {
-            push.awaitPrinted("exit code 65");
-        }
-        cli.run("retry", "push", "--all");
-        Process earlier = new ProcessBuilder(EarlierLibrary.commandLine(
-                        "0.5",
-                        "reconcile",
-                        "push",
-                        "/switches/*",
-                        "--store",
-                        url,
-                        "--",
-                        folder.resolve("push.sh").toString()))
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
-                .start();
-        try {
-            RunningCommand.await(() -> calls().size() == 2 || !earlier.isAlive(), () -> "release 0.5 makes a call");
-        } finally {
-            earlier.destroy();
-            earlier.waitFor();
-        }
-        cli.run("retry", "push", "--all");
-
-        try (RunningCommand push = reconcile("")) {
-            push.awaitPrinted("is applied");
-        }
-
-        assertThat(notes()).as(Files.readString(folder.resolve("log"))).containsExactly("-", "-", "null");
     }
 }

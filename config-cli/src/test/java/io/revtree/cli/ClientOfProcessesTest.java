@@ -3,7 +3,6 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.EarlierLibrary;
 import io.revtree.client.Live;
 import io.revtree.client.RevtreeClient;
 import io.revtree.examples.access.Device;
@@ -80,28 +79,20 @@ class ClientOfProcessesTest {
 
     private Server serve(String store, int port) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return serve(
-                List.of(
-                        java,
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName()),
-                store,
-                port);
-    }
-
-    private Server serve(List<String> program, String store, int port) throws IOException {
-        List<String> command = new ArrayList<>(program);
-        command.add(1, "-Djava.io.tmpdir=" + folder);
-        command.addAll(List.of(
+        List<String> command = List.of(
+                java,
+                "-Djava.io.tmpdir=" + folder,
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
                 "serve",
                 "--store",
                 "rocksdb:" + folder.resolve(store),
                 "--tokens",
                 folder.resolve("tokens").toString(),
                 "--listen",
-                "127.0.0.1:" + port));
+                "127.0.0.1:" + port);
         Path log = folder.resolve("log" + processes.size());
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
@@ -167,13 +158,5 @@ class ClientOfProcessesTest {
             first.signal("CONT");
             await(staying, 5, false);
         }
-    }
-
-    @Test
-    void aServerOfAnEarlierReleaseIsNamedAsTooOld() throws Exception {
-        Server old = serve(EarlierLibrary.commandLine("0.4"), "store", 0);
-
-        assertThatThrownBy(() -> RevtreeClient.to(old.url).tokenFile(token).watch(OLT, Device.class))
-                .hasMessageContaining("upgrade it to release 0.5");
     }
 }

@@ -10,12 +10,17 @@ import com.google.protobuf.Message;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
-import io.revtree.EarlierLibrary;
 import io.revtree.VersionOne;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
-import io.revtree.reconciler.Driver;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
@@ -26,7 +31,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,45 +200,33 @@ class NotifyTest {
                 .fails(2, "read-only");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4", "0.5"})
+    @Test
     @Tag("ci")
-    void theBrakesOfAnEarlierReleaseAreSentAndItsUpkeepLosesNothing(String version) throws Exception {
-        try (EarlierLibrary earlier = new EarlierLibrary(version);
-                AutoCloseable old = (AutoCloseable) earlier.callStatic("ConfigRoot", "load", store)) {
-            TestServers.builder(root).notifications(receiver("brake")).start().close();
-            Object push = earlier.callStatic(
-                    "reconciler.Reconciler",
-                    "builder",
-                    old,
-                    "push",
-                    "/devices/*",
-                    earlier.loadClass(Message.class.getName()));
-            push.getClass().getMethod("pauseAfterFailures", long.class).invoke(push, 1L);
-            Object driver = Proxy.newProxyInstance(
-                    earlier, new Class<?>[] {earlier.loadClass(Driver.class.getName())}, (proxy, method, arguments) -> {
-                        throw new IllegalStateException("down");
-                    });
-            try (AutoCloseable running = (AutoCloseable) earlier.call(push, "start", driver)) {
-                for (int brakes : List.of(1, 2)) {
-                    RunningCommand.await(() -> root.reconcilers().status("push").paused() != null, () -> "a brake");
-                    earlier.pruneAndCollect(old, Duration.ZERO);
-                    try (RevtreeServer server = TestServers.builder(root)
-                            .notifications(receiver("brake"))
-                            .start()) {
-                        RunningCommand.await(() -> inbox.posts.size() == brakes, inbox.posts::toString);
-                    }
-                    assertThat((List<?>) earlier.call(earlier.call(old, "verify"), "faults"))
-                            .isEmpty();
-                    root.reconcilers().resume("push");
-                    root.add(
-                            "/devices",
-                            Device.newBuilder().setId("new-" + brakes).build());
-                }
-            }
-            assertThat(inbox.posts)
-                    .extracting(post -> post.headers().get("webhook-id"))
-                    .doesNotHaveDuplicates();
+    void aBrakeThatRelease03HasStoredWithoutAnAlarmIsSent() throws Exception {
+        TestServers.builder(root).notifications(receiver("brake")).start().close();
+        try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Message.class)
+                .pauseAfterFailures(1)
+                .start(call -> {
+                    throw new IllegalStateException("down");
+                })) {
+            RunningCommand.await(() -> root.reconcilers().status("push").paused() != null, () -> "a brake");
+        }
+        Method repository = ConfigBranch.class.getDeclaredMethod("repository");
+        repository.setAccessible(true);
+        Tree _ = new SideBranch<Tree>(
+                        (Repository) repository.invoke(root),
+                        "~reconciler/push",
+                        Header.getDefaultInstance(),
+                        tree -> tree,
+                        (edited, stored) -> edited)
+                .commit(tree -> Tree.of(
+                        tree.context(),
+                        ((Header) tree.read(ConfigPath.ROOT, -1))
+                                .toBuilder().clearAlarms().clearRaised().build()));
+
+        try (RevtreeServer server =
+                TestServers.builder(root).notifications(receiver("brake")).start()) {
+            RunningCommand.await(() -> inbox.posts.size() == 1, inbox.posts::toString);
         }
     }
 

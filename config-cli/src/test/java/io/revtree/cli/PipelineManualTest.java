@@ -360,7 +360,7 @@ class PipelineManualTest {
     }
 
     @Test
-    void theLineThatTheWorkflowOfRelease05ParsesStays() {
+    void theLineThatScriptsParseStays() {
         revtree.file("config/devices/a.yaml", "vlan: 2");
         String first =
                 revtree.run("apply", folder(), "--confirm-within", "1h").out().strip();

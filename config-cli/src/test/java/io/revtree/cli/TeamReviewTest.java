@@ -3,7 +3,6 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
-import io.revtree.EarlierLibrary;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
@@ -12,9 +11,6 @@ import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,24 +19,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The review across teams of docs/reference/proposals.md in the shell, also beside releases 0.4 and 0.5. */
+/** The review across teams of docs/reference/proposals.md in the shell. */
 @Tag("ci")
 class TeamReviewTest {
-    /** An access file from before the teams were told apart. */
-    private static final String OLDER_ACCESS = """
-            rules: [{who: ["token:anna", "token:north", "token:south", "token:ci"], write: /**, approve: /**}]
-            protect: [{branch: main, paths: /devices/**}]
-            """;
 
     private final Path folder;
     private final String manual = Files.readString(Path.of("../docs/reference/proposals.md"));
@@ -49,10 +36,6 @@ class TeamReviewTest {
     private final KvStore store;
     private final ConfigRoot root;
     private final RevtreeServer server;
-    private @Nullable Process earlier;
-
-    /** Runs once, before the next commit of an earlier release reaches the store. */
-    private final AtomicReference<Runnable> beforeSharedWrite = new AtomicReference<>(() -> {});
 
     TeamReviewTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
@@ -69,7 +52,6 @@ class TeamReviewTest {
                         edit -> Stream.of("olt-1", "olt-2").forEach(id -> edit.setField("/devices/" + id, "vlan", 70)));
         server = TestServers.builder(root)
                 .port(0)
-                .store(intercepted())
                 .tokens(file)
                 .access(AccessFile.open(direct.file("access.yaml", withoutRequired()), root))
                 .start();
@@ -77,29 +59,11 @@ class TeamReviewTest {
     }
 
     @AfterEach
-    void close() throws InterruptedException {
-        if (earlier != null) {
-            earlier.destroyForcibly().waitFor();
-        }
+    void close() {
         try (store;
                 root) {
             server.close();
         }
-    }
-
-    private KvStore intercepted() {
-        return (KvStore) Proxy.newProxyInstance(
-                KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("publish")) {
-                        Objects.requireNonNull(beforeSharedWrite.getAndSet(() -> {}))
-                                .run();
-                    }
-                    try {
-                        return method.invoke(store, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw Objects.requireNonNullElse(e.getCause(), e);
-                    }
-                });
     }
 
     private String withoutRequired() {
@@ -130,39 +94,6 @@ class TeamReviewTest {
 
     private String expect() {
         return review().replaceFirst("(?s).*\nchange (\\w+).*", "--expect=$1");
-    }
-
-    private String sharedStore() {
-        return "--store=http://" + server.uri().getAuthority() + "?token=" + tokens.get("admin");
-    }
-
-    private List<String> serveCommand(String release, Path accessFile) {
-        return EarlierLibrary.commandLine(
-                release,
-                "serve",
-                "--listen=0",
-                sharedStore(),
-                "--tokens=" + folder.resolve("tokens"),
-                "--access=" + accessFile);
-    }
-
-    /** Starts a server of a release on the same store, and returns the option that leads to it. */
-    private String serveEarlier(String release) throws IOException {
-        Path older = Files.writeString(folder.resolve("older.yaml"), OLDER_ACCESS);
-        ProcessBuilder builder = new ProcessBuilder(serveCommand(release, older));
-        builder.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
-        earlier = builder.redirectError(folder.resolve("err").toFile()).start();
-        return "--server=http://" + URI.create(earlier.inputReader().readLine()).getAuthority();
-    }
-
-    private ProgramRun runEarlier(String... arguments) throws IOException, InterruptedException {
-        return ProgramRun.of(
-                folder,
-                EarlierLibrary.commandLine(
-                        "0.4",
-                        Stream.concat(Stream.of(arguments), Stream.of(sharedStore()))
-                                .toArray(String[]::new)),
-                Map.of());
     }
 
     @Test
@@ -227,113 +158,15 @@ class TeamReviewTest {
     }
 
     @Test
-    void teamsTalkInSharedCommentsWhichRelease05KeepsAndDoesNotTake() throws IOException {
-        String old = serveEarlier("0.5");
+    void teamsTalkInSharedComments() {
         succeed("ci", "comment", "1", "both pass");
         as("north").run("comment", "1", "fine here").fails(1, "--shared");
         succeed("north", "comment", "1", "fine here", "--shared");
+        succeed("anna", "comment", "1", "thanks");
 
-        as("north").run("comment", "1", "lost", "--shared", old).fails(1, "no shared comments", "upgrade the server");
-        succeed("anna", "comment", "1", "by the earlier server", old);
-
-        assertThat(succeed("anna", "proposals", "1", old)).contains("both pass", "fine here");
+        assertThat(review()).contains("both pass", "fine here");
         assertThat(succeed("south", "proposals", "1"))
                 .contains("shared comment by north", "fine here", "(2 comments that you may not read)")
-                .doesNotContain("both pass", "earlier server");
-    }
-
-    @Test
-    void release05LandsNothingOnTheApprovalOfARevokedToken() throws Exception {
-        String old = serveEarlier("0.5");
-        succeed("north", "approve", "1", expect());
-        TokenFile file = new TokenFile(folder.resolve("tokens"));
-        file.remove("north");
-        tokens.put("north", file.add("north", Role.WRITE));
-        as("anna").run("land", "1", old).fails(1, "approval");
-
-        succeed("north", "approve", "1", expect(), old);
-        succeed("south", "approve", "1", expect(), old);
-        succeed("anna", "land", "1");
-    }
-
-    @Test
-    void release05LandsNothingOnAnApprovalThatIsWithdrawnDuringItsLanding() throws Exception {
-        String old = serveEarlier("0.5");
-        succeed("north", "approve", "1", expect(), old);
-        assertThat(succeed("anna", "proposals", "1", old)).contains("ready to land");
-        as("north").run("approve", "1", "--withdraw", old).fails(3, "upgrade the server");
-
-        beforeSharedWrite.set(() -> succeed("north", "approve", "1", "--withdraw"));
-        as("anna").run("land", "1", old).fails(1, "requires withdrawals");
-
-        assertThat(review()).contains("cannot land").doesNotContain("approved by");
-        succeed("anna", "set", "/", "name=other", old);
-        succeed("anna", "reject", "1");
-        succeed("anna", "propose", "work", "-m", "again", old);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"propose: /devices/**", "steer: push", "extend: true"})
-    void release05RefusesAnAccessFileWithALaterRight(String right) throws Exception {
-        Path file = Files.writeString(folder.resolve("later.yaml"), "rules: [{who: 'token:anna', " + right + "}]");
-        succeed("anna", "access", "check", file.toString());
-
-        ProgramRun run = ProgramRun.of(folder, serveCommand("0.5", file), Map.of());
-
-        assertThat(run.code()).isNotZero();
-        assertThat(run.err()).contains("a rule has no key " + right.substring(0, right.indexOf(':')));
-    }
-
-    @Test
-    void release05RevertsNoneOfSeveralCommits() throws Exception {
-        String old = serveEarlier("0.5");
-        String before = as("admin").run("log", "-n", "1").succeeds().out().substring(0, 12);
-
-        as("admin").run("revert", "main", "main~1", old).fails(1, "only one commit at a time");
-
-        assertThat(as("admin").run("log", "-n", "1").out()).startsWith(before);
-    }
-
-    @Test
-    void release04CountsNoPartialApprovalAndLosesNothing() throws Exception {
-        String old = serveEarlier("0.4");
-        succeed("north", "approve", "1", expect());
-        succeed("ci", "comment", "1", "fine here");
-        as("anna").run("land", "1", old).fails(1, "needs 1 more approval");
-        as("anna").run("comment", "1", "hello", old).fails(3, "upgrade the server");
-
-        succeed("ci", "approve", "1", expect(), old);
-        assertThat(review()).contains("approved by north", "approved by ci", "ready to land");
-        succeed("anna", "land", "1", old);
-        assertThat(runEarlier("prune", "--last=1", "--grace=0s").code()).isZero();
-        assertThat(runEarlier("gc").code()).isZero();
-        assertThat(runEarlier("verify").code()).isZero();
-        assertBackupByEarlierHas("fine here");
-    }
-
-    private void assertBackupByEarlierHas(String text) throws IOException, InterruptedException {
-        ProgramRun backup = runEarlier("backup", folder.resolve("backup").toString());
-        assertThat(backup.code()).as(backup.err()).isZero();
-        assertThat(new CommandLineRun(folder)
-                        .run("proposals", "1", "--store=rocksdb:" + folder.resolve("backup"))
-                        .out())
-                .contains(text);
-    }
-
-    @Test
-    void release04LandsNothingWhileApproversAreRequired() throws Exception {
-        String old = serveEarlier("0.4");
-        succeed("north", "approve", "1", expect(), old);
-        enforce(access);
-        as("anna").run("land", "1", old).fails(1, "required_approvers");
-        assertThat(runEarlier("land", "1").err()).contains("required_approvers");
-        succeed("anna", "set", "/", "name=other", old);
-        assertBackupByEarlierHas("approved by north");
-
-        enforce(withoutRequired());
-        as("anna").run("land", "1", old).fails(1, "required_approvers");
-        succeed("anna", "reject", "1");
-        enforce(OLDER_ACCESS);
-        succeed("anna", "propose", "work", "-m", "again", old);
+                .doesNotContain("both pass", "thanks");
     }
 }

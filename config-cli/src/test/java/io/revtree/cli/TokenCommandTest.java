@@ -2,22 +2,17 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.EarlierLibrary;
-import io.revtree.server.Role;
-import io.revtree.server.TokenFile;
+import io.revtree.server.login.TokenLine;
 import io.revtree.server.login.TokenList;
-import java.lang.reflect.Method;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the notes and options of {@code revtree token}, and its file in release 0.3. */
+/** Tests the notes and options of {@code revtree token}, and the lines that release 0.3 has left in its file. */
 class TokenCommandTest {
 
     private final CommandLineRun revtree;
@@ -71,27 +66,17 @@ class TokenCommandTest {
     }
 
     @Test
-    @Tag("ci")
-    void release03KnowsOnlyPermanentTokensAndItsChangesRevokeTheOthers(@TempDir Path folder) throws Exception {
-        Path path = folder.resolve("tokens");
-        TokenList list = new TokenList(path, Instant::now);
-        list.add("expiring", Role.READ, Duration.ofHours(1), Duration.ZERO);
-        new TokenFile(path).add("rotated", Role.READ);
-        String permanent = list.add("rotated", Role.READ, null, Duration.ofHours(1));
-        try (EarlierLibrary earlier = new EarlierLibrary("0.3")) {
-            Class<?> type = earlier.loadClass(TokenFile.class.getName());
-            Object tokens = type.getConstructor(Path.class).newInstance(path);
-            Method callers = type.getDeclaredMethod("callers"); // the source of logins by token and by certificate
-            callers.setAccessible(true);
-            assertThat(((Map<?, ?>) callers.invoke(tokens)).keySet()).isEqualTo(Set.of(TokenList.hash(permanent)));
+    void theLinesThatRelease03HasLeftOfRevokedTokensDoNotCount(@TempDir Path folder) throws IOException {
+        // It took the first two lines for comments when it replaced one token and removed the other.
+        Path path = Files.writeString(folder.resolve("tokens"), """
+                #revtree:expires 2999-01-01T00:00:00Z read %s replaced
+                #revtree:old 2999-01-01T00:00:00Z %s read %s removed
+                read %s replaced
+                """.formatted(
+                TokenList.hash("expiring"), TokenList.hash("gone"), TokenList.hash("old"), TokenList.hash("new")));
 
-            assertThat(earlier.call(tokens, "remove", "expiring")).isEqualTo(false);
-            earlier.call(tokens, "remove", "rotated");
-            earlier.call(tokens, "add", "expiring", earlier.callStatic("server.Role", "valueOf", "READ"));
-        }
-
-        assertThat(list.read())
-                .singleElement()
-                .matches(each -> each.name().equals("expiring") && each.expiry() == null);
+        assertThat(new TokenList(path, Instant::now).read())
+                .extracting(TokenLine::hash)
+                .containsExactly(TokenList.hash("new"));
     }
 }

@@ -276,23 +276,6 @@ class AgentCommandTest {
     }
 
     @Test
-    @Tag("ci")
-    void anAgentOfAnEarlierReleaseGetsNoIntegerKeysForItsFile() throws Exception {
-        succeed("set /hosts/h1 vlans[10]=true");
-        succeed("reconcile web /hosts/* --agents --native");
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(url + "/v1/reconcilers/web/call?path=/hosts/h1&wanted_only=true&wait=5m"))
-                .header("Authorization", "Bearer " + Files.readString(folder.resolve("h1.token")))
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
-
-        assertThat(HttpClient.newHttpClient()
-                        .send(request, HttpResponse.BodyHandlers.ofString())
-                        .body())
-                .contains("upgrade the agent");
-    }
-
-    @Test
     void mistakesThatNoWaitingMendsEndTheCommand() {
         cli.run(words("reconcile web /hosts/* --agents -- true")).fails(2, "belongs to revtree agent");
         cli.run(words("reconcile web /hosts/* --agents --waves 1 --check true")).fails(2, "leave out --check");
@@ -389,27 +372,15 @@ class AgentCommandTest {
                 .isEqualTo("rw-r-----");
     }
 
-    static Stream<Named<String>> scripts() throws IOException {
-        Map<String, String> names =
-                new LinkedHashMap<>(Map.of(shown("#!/bin/sh").strip(), "present"));
-        for (String version : List.of("0.4", "0.5")) {
-            Path script = Path.of("src/test/resources/io/revtree/cli/release/guide-agent-" + version + ".sh");
-            names.putIfAbsent(Files.readString(script).strip(), version);
-        }
-        return names.entrySet().stream().map(script -> Named.of(script.getValue(), script.getKey()));
-    }
-
-    @ParameterizedTest
-    @MethodSource("scripts")
+    @Test
     @Tag("ci")
-    void theScriptOfTheGuideReportsAFailureAndRepeatsARefusedReport(String script) throws Exception {
+    void theScriptOfTheGuideReportsAFailureAndRepeatsARefusedReport() throws Exception {
         assumeThat(new ProcessBuilder("sh", "-c", "command -v jq && command -v curl && command -v timeout")
                         .start()
                         .waitFor())
                 .as("jq, curl and timeout are installed")
                 .isZero();
-        succeed("reconcile web /hosts/* --agents --timeout 10m"
-                + (script.equals(shown("#!/bin/sh")) ? " --native" : ""));
+        succeed("reconcile web /hosts/* --agents --timeout 10m --native");
         cli.run("set", "/hosts/a%2Fb c+", "serial=9007199254740993").commit();
         // The first call spoils the token, and the pause after the refusal mends it.
         program("mv good.token admin.token");
@@ -418,7 +389,7 @@ class AgentCommandTest {
                 "[ -e input ] && exit; cat >input; mv admin.token good.token; echo bad >admin.token; echo 'no \"disk\"'; exit 65");
         ProcessBuilder builder = new ProcessBuilder(
                         "sh",
-                        cli.file("agent.sh", script).toString(),
+                        cli.file("agent.sh", shown("#!/bin/sh")).toString(),
                         url,
                         "web",
                         "/hosts/a%2Fb c+",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The note of a target across those events that are hard to cause with real programs. */
@@ -47,6 +48,24 @@ class CallNoteTest {
         assertThat(succeed(begin(swapping.after(new TargetEvent.NoteMissed()), true), "/b")
                         .note())
                 .isEqualTo(MISSING);
+    }
+
+    @Test
+    void anUnsuccessfulCallThatRelease05HasStoredMissesItsNote() {
+        TargetState stored = new TargetState(
+                "/a",
+                DUE.call(),
+                new MoveState.None(),
+                CallPermit.HELD,
+                0,
+                0,
+                0,
+                new TargetState.TreeNode(TargetState.Existence.PRESENT, 0, 0),
+                new TargetState.Device(
+                        false, true, false, ByteString.copyFromUtf8("tried"), List.of(), new CallNote.None()),
+                DUE.trouble());
+
+        assertThat(stored.note()).isEqualTo(MISSING);
     }
 
     @Test
