@@ -81,7 +81,7 @@ final class TeamFolder {
 
     private Checkout exported(Step step) {
         CommitId commit = product.root().at(MAIN).commit().id();
-        calls.ask(team, service -> service.keepExport(name(), commit.toString(), patterns()));
+        calls.ask(team, service -> service.keepExport(name(), commit.toString(), patterns(), List.of()));
         Values plain = product.plain(MAIN).within(container());
         return new Checkout(commit, product.stored(MAIN).within(container()), plain, List.of(new Sync(step, plain)));
     }
@@ -94,7 +94,7 @@ final class TeamFolder {
                 User.ADMIN,
                 "revtree export --dir look/" + name() + " --split '" + patterns.get(0) + "'"
                         + CheckedCalls.flags(step.branch(), null));
-        calls.ask(User.ADMIN, service -> service.keepExport(name(), step.branch(), patterns));
+        calls.ask(User.ADMIN, service -> service.keepExport(name(), step.branch(), patterns, List.of()));
     }
 
     void copy(Step step) {

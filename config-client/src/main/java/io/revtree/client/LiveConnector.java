@@ -157,7 +157,7 @@ final class LiveConnector {
             return "the response (" + status + ", " + type + ") is not from Revtree; check the URL and any proxy";
         }
         if (status == 404 && !PATH_MEMBER.matcher(problem).find()) {
-            return "the server has no live values at this URL; upgrade it to release 0.5 or later, or correct the URL's path";
+            return "the server has no live values at this URL; correct the URL's path";
         }
         return detail.group(1).replaceAll("\\\\([\"\\\\])", "$1") + " (" + status + ")";
     }

@@ -1,6 +1,5 @@
 package io.revtree.service;
 
-import static io.revtree.service.bind.Adapter.ADDED;
 import static io.revtree.service.bind.Adapter.OMIT_EMPTY;
 
 import io.revtree.ChangeId;
@@ -48,12 +47,12 @@ public record Review(
         @Nullable String whyNotLand,
         boolean mayReject,
         List<Commit> commits,
-        @Bind(value = ADDED, after = "may_reject") int commitCount,
+        @Bind(after = "may_reject") int commitCount,
         @Bind(OMIT_EMPTY) List<WaitingPaths> waiting,
         @Bind(OMIT_EMPTY) List<Comment> comments,
-        @Bind(ADDED) boolean mayComment,
-        @Bind(ADDED) boolean mayCommentShared,
-        @Bind(ADDED) int hiddenComments) {
+        boolean mayComment,
+        boolean mayCommentShared,
+        int hiddenComments) {
 
     /** Returns this review with another selection of its changes. */
     public Review showing(FirstChanges some) {
@@ -140,7 +139,7 @@ public record Review(
             @Bind(name = "change_id") @Nullable ChangeId change,
             boolean isOutdated,
             String text,
-            @Bind(ADDED) boolean isShared) {
+            boolean isShared) {
         /** The greatest length of a text in UTF-8. */
         public static final int BYTES_MAX = ProposalComments.TEXT_BYTES_MAX;
 

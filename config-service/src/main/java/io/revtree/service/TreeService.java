@@ -212,23 +212,11 @@ public interface TreeService {
      * @param folder the name of the folder
      * @param revision the exported commit
      * @param patterns the patterns of the export; the caller needs the right to write all that they cover
+     * @param previous the patterns that the folder had before. If the tree has recorded other patterns than those of the export under its name,
+     *     and none of these, the export is taken for another folder, and refused
      * @return whether the commit is kept; false in a tree of format version 1
      */
-    boolean keepExport(String folder, String revision, List<String> patterns);
-
-    /**
-     * Keeps the commit of an export whose patterns may differ from those that the tree has recorded under its name. Without previous
-     * patterns, such an export is taken for another folder, and refused.
-     *
-     * @param folder the name of the folder
-     * @param revision the exported commit
-     * @param patterns the patterns of the export
-     * @param previous the patterns that the folder had before; the tree must have recorded one of them
-     * @return whether the commit is kept; false in a tree of format version 1
-     */
-    default boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
-        return keepExport(folder, revision, patterns);
-    }
+    boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous);
 
     /** Returns the schema by which a message of an answer was read. */
     Schema schemaOf(Descriptor type);

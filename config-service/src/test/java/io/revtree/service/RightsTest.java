@@ -326,24 +326,30 @@ class RightsTest {
             assertRefused(Reason.FORBIDDEN, "may not write everything", () -> apply(reader, wide, options));
             assertRefused(Reason.FORBIDDEN, "another name", () -> apply(team, folder("shared", OWN), options));
         }
-        assertRefused(Reason.FORBIDDEN, "another name", () -> team.keepExport("shared", "main", List.of(OWN)));
-        assertThat(team.keepExport("mine", "main", List.of(OWN))).isTrue();
+        assertRefused(
+                Reason.FORBIDDEN, "another name", () -> team.keepExport("shared", "main", List.of(OWN), List.of()));
+        assertThat(team.keepExport("mine", "main", List.of(OWN), List.of())).isTrue();
         assertThat(apply(team, folder("mine", OWN), COMMIT).kind()).isEqualTo(Outcome.Kind.UNCHANGED);
     }
 
     @Test
     void anExportReservesTheNameOfItsFolderForThoseWhoMayWriteItsNodes() {
         TreeService others = team(root, Grant.writing(OTHER + "/**"));
-        assertThat(others.keepExport("theirs", "main", List.of(OTHER))).isTrue();
+        assertThat(others.keepExport("theirs", "main", List.of(OTHER), List.of()))
+                .isTrue();
         root.prune(Retention.lastCommits(1));
 
-        assertRefused(Reason.FORBIDDEN, "another name", () -> team.keepExport("theirs", "main", List.of(OWN)));
+        assertRefused(
+                Reason.FORBIDDEN, "another name", () -> team.keepExport("theirs", "main", List.of(OWN), List.of()));
         assertRefused(Reason.FORBIDDEN, "another name", () -> apply(team, folder("theirs", OWN), COMMIT));
         assertRefused(
-                Reason.FORBIDDEN, "may not write everything", () -> team.keepExport("new", "main", List.of(OTHER)));
-        assertThat(others.keepExport("theirs", "main", List.of(OTHER))).isTrue();
+                Reason.FORBIDDEN,
+                "may not write everything",
+                () -> team.keepExport("new", "main", List.of(OTHER), List.of()));
+        assertThat(others.keepExport("theirs", "main", List.of(OTHER), List.of()))
+                .isTrue();
 
         root.folders().forget("theirs");
-        assertThat(team.keepExport("theirs", "main", List.of(OWN))).isTrue();
+        assertThat(team.keepExport("theirs", "main", List.of(OWN), List.of())).isTrue();
     }
 }

@@ -17,9 +17,9 @@ import java.util.function.UnaryOperator;
  */
 public record AdviceLines(Terminal terminal, UnaryOperator<String> nextCommand) {
 
-    /** Returns the text of some advice with its code. That of an earlier server has none. */
+    /** Returns the text of some advice with its code. */
     public static String line(Advice advice) {
-        return Text.plain(advice.text() + (advice.code().isEmpty() ? "" : " [" + advice.code() + "]"));
+        return Text.plain(advice.text() + " [" + advice.code() + "]");
     }
 
     /** Prints each piece of advice, with its command on a line of its own, ready to paste. */

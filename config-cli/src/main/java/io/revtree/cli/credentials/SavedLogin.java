@@ -80,16 +80,8 @@ public final class SavedLogin implements Credentials {
             return "no longer accepts your login" + (reason.isEmpty() ? "" : " (" + reason + ")") + "; run "
                     + loginCommand;
         }
-        return hasIssuers()
-                ? "needs a login; run " + loginCommand + ", or give a token in REVTREE_TOKEN or with --token-file"
-                : Credentials.super.refusal(null, reason);
-    }
-
-    private boolean hasIssuers() {
-        try {
-            return !routes.offers().isEmpty();
-        } catch (StoreException e) {
-            return false; // An earlier release does not have the route.
-        }
+        return routes.offers().isEmpty()
+                ? Credentials.super.refusal(null, reason)
+                : "needs a login; run " + loginCommand + ", or give a token in REVTREE_TOKEN or with --token-file";
     }
 }

@@ -188,19 +188,13 @@ public final class ExportCommand extends RevealingCommand {
     /** Keeps an exported commit from prunes. The export itself only reads, so that it works beside a writer. */
     private void keep(String folder, String commit, List<String> split, List<String> previous) {
         try (TreeConnection tree = openToWrite()) {
-            try {
-                boolean _ = tree.service().keepExport(folder, commit, split);
-            } catch (RequestException e) {
-                if (e.reason() != RequestException.Reason.CONDITION_FAILED) {
-                    throw e;
-                }
-                if (previous.isEmpty()) {
-                    throw new CommandFault(e.getMessage() + "; nothing was exported", e);
-                }
-                // Only now, since a server of release 0.3 does not know the parameter.
-                boolean _ = tree.service().keepExport(folder, commit, split, previous);
-            }
+            boolean _ = tree.service().keepExport(folder, commit, split, previous);
         } catch (ConfigException | StoreException e) {
+            if (e instanceof RequestException refusal
+                    && refusal.reason() == RequestException.Reason.CONDITION_FAILED
+                    && previous.isEmpty()) {
+                throw new CommandFault(e.getMessage() + "; nothing was exported", e);
+            }
             note("a prune before the first apply can drop the exported commit, since it cannot be kept: "
                     + e.getMessage());
         }

@@ -116,11 +116,7 @@ record RolloutLines(Rollouts rollouts, Output out, UnaryOperator<String> nextCom
         };
     }
 
-    /** A server of release 0.5 explains no halts, so its roll-outs show their errors themselves. */
     private void printHold(Rollout rollout) {
-        if (rollouts.halts().isEmpty()) {
-            StatusLines.linesOf(rollout.error()).forEach(line -> out.line("      | " + line));
-        }
         if (rollout.phase() != Rollout.Phase.HALTED && rollout.held() > 0) {
             out.line("      a halt holds " + Text.count(rollout.held(), "target", "targets") + " of this roll-out");
         }

@@ -17,27 +17,19 @@ import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests for {@code agent}, {@code reconcile --agents} and the examples of their guide, at a real server. */
 @DisabledOnOs(OS.WINDOWS)
@@ -415,11 +407,7 @@ class AgentCommandTest {
         assertThat(folder.resolve("log")).content().contains("status 401");
         assertThat(folder.resolve("input"))
                 .content()
-                .contains(
-                        "a/b c+",
-                        script.equals(shown("#!/bin/sh"))
-                                ? ":9007199254740993,\"motd\":\"\",\"mtu\":0,"
-                                : "9007199254740993")
+                .contains("a/b c+", ":9007199254740993,\"motd\":\"\",\"mtu\":0,")
                 .doesNotContain("timeout", "rollback");
     }
 }

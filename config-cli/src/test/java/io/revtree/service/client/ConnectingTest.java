@@ -113,8 +113,7 @@ class ConnectingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            404 | application/problem+json | {"kind": "NOT_FOUND", "detail": "there is nothing at /v1/state; see docs/server.md"} | Revtree 0.2
-            404 | application/problem+json | {"kind": "NOT_FOUND", "detail": "there is nothing at /x/v1/state; see docs/server.md"} | check the path
+            404 | application/problem+json | {"kind": "NOT_FOUND", "detail": "there is nothing at /v1/state; see docs/server.md"} | check the path
             503 | application/problem+json | {"kind": "TRY_AGAIN", "detail": "redis is down"} | redis is down
             200 | text/html                | <html>    | not a Revtree server
             200 | application/json         | {"a": 1}  | not answer like Revtree
@@ -136,9 +135,8 @@ class ConnectingTest {
             exchange.close();
         });
         other.start();
-        String path = body.contains("/x/v1/") ? "/x" : "";
-        try (ServerClient client = ServerClient.connect(
-                "http://127.0.0.1:" + other.getAddress().getPort() + path, () -> "token", line -> {})) {
+        try (ServerClient client =
+                ServerClient.connect("http://127.0.0.1:" + other.getAddress().getPort(), () -> "token", line -> {})) {
             assertThatThrownBy(() -> client.deleteRef(RefKind.TAG, "t", RefCondition.NONE))
                     .isInstanceOf(StoreException.class)
                     .isNotInstanceOf(UnknownOutcomeException.class)

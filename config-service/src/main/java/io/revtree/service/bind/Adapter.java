@@ -24,8 +24,6 @@ public enum Adapter {
     OMIT_EMPTY,
     /** Protobuf has the changes with their leaves, as JSON always has. */
     WITH_LEAVES,
-    /** The server of an earlier release lacks the number or flag, which a client then reads as zero or false. */
-    ADDED,
 
     /** JSON lacks the member. */
     NO_JSON,

@@ -1,6 +1,5 @@
 package io.revtree.service.bind;
 
-import static io.revtree.service.bind.Adapter.ADDED;
 import static io.revtree.service.bind.Adapter.LOWER_CASE;
 import static io.revtree.service.bind.Adapter.NO_JSON;
 import static io.revtree.service.bind.Adapter.NO_PROTO;
@@ -23,9 +22,6 @@ final class CoreSpellings {
             case "DeadlineStatus" -> OfDeadlineStatus.class;
             case "ReconcilerStatus" -> OfReconcilerStatus.class;
             case "Arrival" -> OfArrival.class;
-            case "TargetStatus" -> OfTargetStatus.class;
-            case "Rollouts" -> OfRollouts.class;
-            case "Rollout" -> OfRollout.class;
             case "ApplyOptions" -> OfApplyOptions.class;
             case "FolderReport" -> OfFolderReport.class;
             default -> record;
@@ -77,35 +73,11 @@ final class CoreSpellings {
 
         @Bind(name = "arrived", after = "drifted")
         void hasArrived();
-
-        @Bind(ADDED)
-        void absent();
     }
 
     interface OfArrival {
         @Bind(after = "failing")
         void isComplete();
-
-        @Bind(ADDED)
-        void halted();
-    }
-
-    interface OfTargetStatus {
-        @Bind(ADDED)
-        void isAbsent();
-    }
-
-    interface OfRollouts {
-        @Bind(ADDED)
-        void unproved();
-
-        @Bind(ADDED)
-        void soakSeconds();
-    }
-
-    interface OfRollout {
-        @Bind(ADDED)
-        void held();
     }
 
     interface OfApplyOptions {

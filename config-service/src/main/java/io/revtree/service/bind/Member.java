@@ -129,18 +129,14 @@ public final class Member {
     /**
      * Returns the value of a type that a {@link #text} stands for.
      *
-     * @return null for a constant that only a newer server has, if the member can be null
      * @throws IllegalArgumentException if the type has no such value
      */
-    public @Nullable Object parse(Class<?> type, String text) {
+    public Object parse(Class<?> type, String text) {
         if (type.isEnum()) {
             for (Object constant : type.getEnumConstants()) {
                 if (text(constant).equals(text)) {
                     return constant;
                 }
-            }
-            if (isNullable()) {
-                return null;
             }
         }
         return switch (type.getSimpleName()) { // by name, which loads no other class

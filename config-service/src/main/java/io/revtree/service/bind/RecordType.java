@@ -99,7 +99,7 @@ public final class RecordType {
         }
     }
 
-    /** Returns the values of each parameter of a request. An unset one has none, so that an earlier server need not know it. */
+    /** Returns the values of each parameter of a request. An unset one has none. */
     public static Map<String, List<String>> parameters(Object request) {
         Map<String, List<String>> parameters = new LinkedHashMap<>();
         for (Member member : of(request.getClass()).members) {

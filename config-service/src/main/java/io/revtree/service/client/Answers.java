@@ -25,7 +25,6 @@ import io.revtree.service.bind.NextPage;
 import io.revtree.service.bind.RecordType;
 import io.revtree.service.json.OriginJson;
 import io.revtree.service.json.TreeJson;
-import io.revtree.service.request.Advice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,7 +118,7 @@ record Answers(ReceivedSchemas schemas) {
                             .map(item -> value(member, member.itemType(), item))
                             .toList();
         } else if (type == Map.class) {
-            Map<String, @Nullable Object> map = new LinkedHashMap<>();
+            Map<String, Object> map = new LinkedHashMap<>();
             value.getAsJsonObject()
                     .asMap()
                     .forEach((key, item) -> map.put(key, value(member, member.itemType(), item)));
@@ -132,7 +131,7 @@ record Answers(ReceivedSchemas schemas) {
         Class<?> type = member.raw();
         if (type == List.class || type == Map.class) {
             return type == List.class ? List.of() : Map.of();
-        } else if (!member.has(Adapter.ADDED) && !member.mayBeAbsent()) {
+        } else if (!member.mayBeAbsent()) {
             throw new JsonParseException("the member " + member.name() + " is missing");
         } else if (type == boolean.class) {
             return false;
@@ -140,7 +139,7 @@ record Answers(ReceivedSchemas schemas) {
         return type.isPrimitive() ? 0 : null;
     }
 
-    private @Nullable Object value(Member member, Class<?> type, JsonElement value) {
+    private Object value(Member member, Class<?> type, JsonElement value) {
         if (type == boolean.class || type == Boolean.class) {
             return value.getAsBoolean();
         } else if (type == int.class) {
@@ -269,14 +268,6 @@ record Answers(ReceivedSchemas schemas) {
     /** Returns the number of changes to ask for. The refusal of an unexpected change has all that the commit would change. */
     static int changesToAsk(@Nullable ChangeId expect, int changesMax) {
         return expect == null ? changesMax : Integer.MAX_VALUE;
-    }
-
-    /** Returns an outcome with the advice that scripts parse, which a server of 0.5 does not send. */
-    static Outcome withReliance(Outcome outcome) {
-        return outcome.advice().isEmpty()
-                ? outcome.advising(
-                        outcome.reliesOn().stream().map(Advice::relyingOn).toList())
-                : outcome;
     }
 
     /** Returns an outcome with at most so many of its changes. */

@@ -132,7 +132,7 @@ final class Connection {
                 | UnsupportedOperationException
                 | DateTimeException e) {
             http.disconnect();
-            throw lost(request, "did not answer like Revtree 0.3 or later; check the host, port and path", e);
+            throw lost(request, "did not answer like Revtree; check the host, port and path", e);
         }
     }
 

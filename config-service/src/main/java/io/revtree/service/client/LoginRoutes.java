@@ -92,8 +92,7 @@ public final class LoginRoutes {
                                 Answers.text(caller, "name"),
                                 Answers.text(caller, "role"),
                                 caller.has("issuer") ? Answers.text(caller, "issuer") : null,
-                                !caller.has("has_rights")
-                                        || caller.get("has_rights").getAsBoolean(),
+                                Answers.member(caller, "has_rights").getAsBoolean(),
                                 caller.has("warning") ? Answers.text(caller, "warning") : null));
     }
 

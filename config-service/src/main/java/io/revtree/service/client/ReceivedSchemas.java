@@ -16,7 +16,6 @@ import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.bridge.SentSchemas;
 import io.revtree.service.json.BinaryValues;
 import java.io.IOException;
@@ -66,11 +65,7 @@ final class ReceivedSchemas {
 
     private static Schema parse(JsonObject definition) throws InvalidProtocolBufferException {
         if (definition.has("@stored")) {
-            try {
-                return SentSchemas.ofStoredForm(Base64.getDecoder().decode(Answers.text(definition, "@stored")));
-            } catch (UnreadableTreeException e) {
-                // The server is of a later release. Its files still serve to read and write the newest state.
-            }
+            return SentSchemas.ofStoredForm(Base64.getDecoder().decode(Answers.text(definition, "@stored")));
         }
         FileDescriptorSet files =
                 FileDescriptorSet.parseFrom(Base64.getDecoder().decode(Answers.text(definition, "@files")));

@@ -20,7 +20,6 @@ import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
@@ -85,20 +84,13 @@ record Refusals(String server, Answers answers) {
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);
         }
-        if (request.route().equals("/v1/revert") && detail.equals("the parameter rev is given twice")) {
-            return RequestException.unfit(server + " reverts only one commit at a time, and has committed nothing;"
-                    + " upgrade the server, or revert the commits one by one, the newest first");
-        }
-        if (detail.equals("there is no parameter shared here; there are expect")) {
-            return RequestException.unfit(
-                    server + " has no shared comments, and has added no comment; upgrade the server");
-        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);
         }
         if (status == 404) {
-            return noRoute(request.route()); // whatever else is missing has a reason
+            // Whatever else is missing has a reason.
+            return new StoreException(server + " has no route " + request.route() + "; check the path in the URL");
         }
         FaultKind kind = named(FaultKind.values(), Answers.text(problem, "kind"));
         return switch (kind == null ? FaultKind.INVALID : kind) {
@@ -115,15 +107,6 @@ record Refusals(String server, Answers answers) {
                         : new StoreException(server + ": " + detail);
             default -> RequestException.unfit(detail);
         };
-    }
-
-    private StoreException noRoute(String route) {
-        boolean hasPath = !URI.create(server).getRawPath().isEmpty();
-        return new StoreException(server
-                + (route.equals("/v1/state") && !hasPath
-                        ? " is a server of Revtree 0.2, and --server needs 0.3 or later; upgrade it, or use --store "
-                                + server
-                        : " has no route " + route + "; check the path in the URL, or upgrade the server"));
     }
 
     private ConfigException exception(ApiRequest request, FaultReason reason, JsonObject problem) {
@@ -147,7 +130,7 @@ record Refusals(String server, Answers answers) {
         };
     }
 
-    /** Returns the constant with a name; null for one that only a newer server has. */
+    /** Returns the constant with a name; null if there is none. */
     private static <E extends Enum<E>> @Nullable E named(E[] all, @Nullable String name) {
         return Arrays.stream(all)
                 .filter(each -> each.name().equals(name))

@@ -1,8 +1,6 @@
 package io.revtree.service.client;
 
 import io.revtree.ChangeId;
-import io.revtree.ConfigException;
-import io.revtree.FaultKind;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
@@ -16,7 +14,6 @@ import io.revtree.service.operation.ProposalOperations.Propose;
 import io.revtree.service.operation.ProposalOperations.RejectProposal;
 import io.revtree.service.operation.ProposalOperations.WithdrawApproval;
 import io.revtree.service.request.AdviceCode;
-import io.revtree.service.request.RequestException;
 import io.revtree.status.Deadline;
 import java.util.List;
 import java.util.Set;
@@ -35,16 +32,9 @@ record RemoteProposals(Connection connection) implements Proposals {
 
     @Override
     public List<Proposal> list(boolean hasEnded, @Nullable String path, boolean hasStatus) {
-        try {
-            return connection
-                    .call(new ListProposals(hasEnded, path, hasStatus, false))
-                    .proposals();
-        } catch (ConfigException e) {
-            if (!hasStatus || RequestException.kindOf(e) != FaultKind.INVALID) {
-                throw e;
-            }
-            return list(hasEnded, path, false); // a server of release 0.3 refuses the parameter
-        }
+        return connection
+                .call(new ListProposals(hasEnded, path, hasStatus, false))
+                .proposals();
     }
 
     @Override
@@ -86,8 +76,7 @@ record RemoteProposals(Connection connection) implements Proposals {
     public Outcome land(long id, @Nullable ChangeId expect, Set<AdviceCode> failOn, int changesMax) {
         int asked = Answers.changesToAsk(expect, changesMax);
         return Answers.shortened(
-                Answers.withReliance(connection.call(new LandProposal(id, expect, asked, AdviceCode.names(failOn)))),
-                changesMax);
+                connection.call(new LandProposal(id, expect, asked, AdviceCode.names(failOn))), changesMax);
     }
 
     private static Review shortened(Review review, int changesMax) {

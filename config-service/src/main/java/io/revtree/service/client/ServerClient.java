@@ -263,11 +263,6 @@ public final class ServerClient implements TreeService, AutoCloseable {
     }
 
     @Override
-    public boolean keepExport(String folder, String revision, List<String> patterns) {
-        return keepExport(folder, revision, patterns, List.of());
-    }
-
-    @Override
     public boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
         return connection
                 .call(new KeepExport(folder, revision, patterns, previous))

@@ -88,7 +88,6 @@ record WriteRequests(JsonCodec codec) {
             return post("merge").with("rev", merge.revision());
         }
         if (write instanceof Write.Revert revert) {
-            // A server of 0.5 refuses a repeated parameter, so it never reverts only one of several.
             return post("revert").withEach("rev", revert.revisions());
         }
         if (write instanceof Write.CherryPick pick) {

@@ -2,7 +2,6 @@ package io.revtree.service.operation;
 
 import static io.revtree.service.access.Identity.Ceiling.READ;
 import static io.revtree.service.access.Identity.Ceiling.WRITE;
-import static io.revtree.service.bind.Adapter.ADDED;
 import static io.revtree.service.bind.Adapter.INLINE;
 import static io.revtree.service.bind.Adapter.NO_PROTO;
 import static io.revtree.service.bind.Adapter.REQUIRED;
@@ -45,7 +44,7 @@ public interface DeadlineOperations {
      */
     record ListedDeadline(
             @Bind(INLINE) DeadlineStatus status,
-            @Bind({ADDED, NO_PROTO}) boolean mayDecide) {}
+            @Bind(NO_PROTO) boolean mayDecide) {}
 
     /**
      * Returns the state of a commit with a deadline, even after its end. The outcomes of the last 100 such commits are remembered.

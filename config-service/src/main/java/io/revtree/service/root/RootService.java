@@ -364,11 +364,6 @@ public final class RootService implements TreeService {
     }
 
     @Override
-    public boolean keepExport(String folder, String revision, List<String> patterns) {
-        return keepExport(folder, revision, patterns, List.of());
-    }
-
-    @Override
     public boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
         var exported = root.at(revision);
         new FolderRights(root, permit, root.head()).checkExport(folder, exported, patterns, previous);

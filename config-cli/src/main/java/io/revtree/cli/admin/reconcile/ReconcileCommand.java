@@ -217,8 +217,7 @@ public final class ReconcileCommand extends ServiceCommand {
             builder.registerForAgents(reads, readsReferences);
         }
         note("the servers start " + name + " on the branch " + branch + " within seconds; start revtree agent " + name
-                + " PATH for its targets"
-                + (options.isNative() ? ". With --native, a server before release 0.5 makes no calls" : ""));
+                + " PATH for its targets");
     }
 
     @SuppressWarnings("try") // the gauges only need closing

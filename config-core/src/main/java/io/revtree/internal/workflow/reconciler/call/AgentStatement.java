@@ -27,6 +27,7 @@ public record AgentStatement(
         boolean isLasting,
         boolean hasChangedFile,
         int effects) {
+    /** The header of the request for a call that has the statement. */
     public static final String HEADER = "Revtree-Agent";
 
     public static final int WRITES_FILE = 1;
