@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Grant;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.WriteOptions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,20 +53,24 @@ class EmptyListsTest {
         JsonObject answer = JsonParser.parseString(
                         fleet.served.send(method, path, type, body).body())
                 .getAsJsonObject();
-        for (String member : List.of("advice", "warnings")) {
-            assertThat(answer.get(member).toString())
-                    .containsOnlyOnce(WARNING + "/groups/core")
-                    .contains("ListValue");
-        }
+        assertThat(answer.get("advice").toString())
+                .containsOnlyOnce(WARNING + "/groups/core")
+                .contains("ListValue");
+    }
+
+    private static List<String> warnings(Outcome outcome) {
+        return outcome.advice().stream()
+                .filter(each -> each.isAnyOf(Set.of(AdviceCode.EMPTY_LIST)))
+                .map(Advice::text)
+                .toList();
     }
 
     @Test
     void removingTheLastElementWarnsAndNullDoesNot() {
         fleet.commit("/hosts/h1", "dns[+]=own");
-        assertThat(fleet.write(set("/hosts/h1", "dns=null"), DRY_RUN).warnings())
-                .isEmpty();
+        assertThat(warnings(fleet.write(set("/hosts/h1", "dns=null"), DRY_RUN))).isEmpty();
         for (WriteOptions options : List.of(DRY_RUN, COMMIT.by(Passage.PROPOSAL), COMMIT)) {
-            assertThat(fleet.write(set("/hosts/h1", "dns[0]=null"), options).warnings())
+            assertThat(warnings(fleet.write(set("/hosts/h1", "dns[0]=null"), options)))
                     .singleElement()
                     .asString()
                     .startsWith("/hosts/h1" + WARNING);
@@ -71,15 +79,15 @@ class EmptyListsTest {
 
     @Test
     void anEmptyListOverNothingIsFine() {
-        assertThat(fleet.commit("/hosts/x", "dns=[]").warnings()).isEmpty();
-        assertThat(fleet.commit("/groups/core", "dns=[]").warnings()).isEmpty();
+        assertThat(warnings(fleet.commit("/hosts/x", "dns=[]"))).isEmpty();
+        assertThat(warnings(fleet.commit("/groups/core", "dns=[]"))).isEmpty();
     }
 
     @Test
     void theWarningDoesNotTellWhatHiddenLayersHave() {
         TreeService ann = fleet.as("ann", Grant.writing("/hosts/*"));
         for (String host : List.of("/hosts/h1", "/hosts/x")) {
-            assertThat(ann.head("main").write(set(host, "dns=[]"), COMMIT).warnings())
+            assertThat(warnings(ann.head("main").write(set(host, "dns=[]"), COMMIT)))
                     .singleElement()
                     .asString()
                     .startsWith(host + WARNING + "its layers");

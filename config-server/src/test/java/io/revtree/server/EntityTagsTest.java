@@ -75,7 +75,7 @@ class EntityTagsTest {
     }
 
     @Test
-    void aWriteComparesOnlyTheContentAlsoForATagOfAnEarlierRelease() {
+    void aWriteComparesOnlyTheContent() {
         String old = tag(DEVICE);
         renameVendor();
 
@@ -83,8 +83,5 @@ class EntityTagsTest {
                 .isEqualTo(200);
         assertThat(network.patch(DEVICE, "{\"vlan\": 2}", "If-Match", old).statusCode())
                 .isEqualTo(412);
-        String released = "\"0-" + network.root.head().revision("/devices/a", 0) + '"';
-        assertThat(network.patch(DEVICE, "{\"vlan\": 2}", "If-Match", released).statusCode())
-                .isEqualTo(200);
     }
 }

@@ -14,11 +14,9 @@ import io.revtree.Violation;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.service.bind.Bind;
 import io.revtree.service.request.Advice;
-import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,10 +81,6 @@ public record Outcome(
             null,
             null,
             List.of());
-
-    /** The advice of the member {@code warnings}. A command line of 0.5 prints that, and finds the other advice itself. */
-    private static final Set<AdviceCode> WARNINGS =
-            Set.of(AdviceCode.EMPTY_LIST, AdviceCode.HIDES_INHERITED, AdviceCode.BRANCH_IN_REVIEW);
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -213,17 +207,6 @@ public record Outcome(
     public Outcome advisedAs(Outcome preview) {
         return with(
                 changes, undone, result, deadline, proposal, preview.reliesOn, reach, selection, heirs, preview.advice);
-    }
-
-    /** Returns the texts of the advice about inheritance and proposed branches, for clients that do not know {@code advice}. */
-    @Bind(value = OMIT_EMPTY, after = "advice")
-    public List<String> warnings() {
-        return advice.isEmpty()
-                ? List.of()
-                : advice.stream()
-                        .filter(each -> each.isAnyOf(WARNINGS))
-                        .map(Advice::text)
-                        .toList();
     }
 
     private Outcome with(

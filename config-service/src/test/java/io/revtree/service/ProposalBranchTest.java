@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.service.access.Grant;
+import io.revtree.service.request.Advice;
+import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
@@ -18,6 +20,7 @@ import io.revtree.service.request.RequestException.Reason;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.util.List;
+import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,29 +118,30 @@ class ProposalBranchTest {
         delete("dora", "work");
     }
 
+    private static List<String> warnings(Outcome outcome) {
+        return outcome.advice().stream()
+                .filter(each -> each.isAnyOf(Set.of(AdviceCode.BRANCH_IN_REVIEW)))
+                .map(Advice::text)
+                .toList();
+    }
+
     @Test
     void aCommitBySomebodyElseGetsAWarning() {
         long id = proposeWork();
         Write edit = set(FREE, "vlan=5");
 
         for (WriteOptions options : List.of(ReviewedNetwork.DRY_RUN.by(Passage.DIRECT), COMMIT)) {
-            assertThat(network.service("dora").head("work").write(edit, options).warnings())
+            assertThat(warnings(network.service("dora").head("work").write(edit, options)))
                     .singleElement()
                     .asString()
                     .contains("proposal " + id, "approvals");
         }
-        assertThat(network.service("dora").head("work").write(edit, COMMIT).warnings())
+        assertThat(warnings(network.service("dora").head("work").write(edit, COMMIT)))
                 .as("of a write that changes nothing")
                 .isEmpty();
-        assertThat(network.service("anna")
-                        .head("work")
-                        .write(set(FREE, "vlan=6"), COMMIT)
-                        .warnings())
+        assertThat(warnings(network.service("anna").head("work").write(set(FREE, "vlan=6"), COMMIT)))
                 .isEmpty();
-        assertThat(amend("bob", PROTECTED).warnings())
-                .singleElement()
-                .asString()
-                .contains("proposal 1");
+        assertThat(warnings(amend("bob", PROTECTED))).singleElement().asString().contains("proposal 1");
     }
 
     @Test

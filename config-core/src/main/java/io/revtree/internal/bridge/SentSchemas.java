@@ -4,9 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.option.OwnerAnnotations;
-import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
-import java.util.List;
 import java.util.Set;
 
 /** The parts of a schema that {@link Schema#files} lacks, and that a server and its clients must tell each other. */
@@ -29,15 +27,9 @@ public final class SentSchemas {
         return SchemaFiles.messages(files).keySet();
     }
 
-    /**
-     * Returns a schema as a store has it, with its migrations. It lacks their names, which no client needs, and which one of release 0.4 would
-     * refuse. Callers must not change the bytes.
-     */
+    /** Returns a schema as a store has it, with its migrations. Callers must not change the bytes. */
     public static byte[] storedForm(Schema stored) {
-        TreeSchema schema = Bridge.CORE.compiled(stored);
-        MigrationLog log = schema.migrations();
-        return schema.withMigrations(new MigrationLog(log.migrations(), log.freed(), List.of()))
-                .storedBody();
+        return Bridge.CORE.compiled(stored).storedBody();
     }
 
     /**

@@ -67,7 +67,7 @@ final class SchemaWriteResource {
     private static Reply answer(HttpCall call, SchemaOutcome changed) {
         ValueForm form = ValueForm.of(call.request());
         Reply reply = Reply.object(out -> {
-            call.json().membersExcept("warnings", out, changed.outcome());
+            call.json().members(out, changed.outcome());
             call.json().members(out, changed.report());
             if (form.isBinary()) {
                 new BinaryValues(call.tree()::schemaOf, form.knownSchemas()).schemaMembers(out, changed.schema());

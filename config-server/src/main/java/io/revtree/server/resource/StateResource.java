@@ -31,7 +31,6 @@ public final class StateResource {
         return Reply.object(out -> {
                     out.name("default_branch").value(call.tree().branch());
                     out.name("store_id").value(call.tree().storeId());
-                    out.name("gives_advice").value(true);
                     TreeJson.PLAIN.member(out, "commit", state.commit());
                     values.schemaMembers(out, state.schema());
                 })

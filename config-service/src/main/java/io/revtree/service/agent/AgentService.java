@@ -81,8 +81,7 @@ public final class AgentService implements AutoCloseable {
                         statement,
                         target -> isPresent.getAsBoolean()
                                 && current.get().drives().test(target),
-                        call -> answer.accept(
-                                call == null ? null : new Delivery(reconciler, request, statement, call, current))),
+                        call -> answer.accept(call == null ? null : new Delivery(reconciler, request, call, current))),
                 request.isLost());
     }
 
@@ -144,19 +143,13 @@ public final class AgentService implements AutoCloseable {
     public final class Delivery {
         private final AgentDispatcher reconciler;
         private final CallRequest request;
-        private final AgentStatement statement;
         private final AgentCall call;
         private final Supplier<DriveRights> rights;
 
         private Delivery(
-                AgentDispatcher reconciler,
-                CallRequest request,
-                AgentStatement statement,
-                AgentCall call,
-                Supplier<DriveRights> rights) {
+                AgentDispatcher reconciler, CallRequest request, AgentCall call, Supplier<DriveRights> rights) {
             this.reconciler = reconciler;
             this.request = request;
-            this.statement = statement;
             this.call = call;
             this.rights = rights;
         }
@@ -182,7 +175,7 @@ public final class AgentService implements AutoCloseable {
                         : e;
             }
             if (request.isWantedOnly()) {
-                FileHints.addTo(input, call, codec, !statement.equals(AgentStatement.NONE));
+                FileHints.addTo(input, call, codec);
             }
             call.revealed()
                     .forEach(path -> present.permit()

@@ -2,8 +2,6 @@ package io.revtree.service.agent;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
-import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.internal.agent.AgentCall;
@@ -20,25 +18,17 @@ public final class FileHints {
 
     private FileHints() {}
 
-    /** @param areKnown false for an agent of release 0.4, which would pass these members on to its program */
-    static void addTo(JsonObject input, AgentCall call, JsonCodec codec, boolean areKnown) {
+    static void addTo(JsonObject input, AgentCall call, JsonCodec codec) {
         Message wanted = call.wanted();
         if (wanted == null
                 || !(call.isNative()
-                        || (areKnown
-                                && FileForm.hasPlainSpelling(
-                                        wanted.getDescriptorForType().getFile())))) {
+                        || FileForm.hasPlainSpelling(
+                                wanted.getDescriptorForType().getFile()))) {
             return;
         }
         String yaml = new Json(codec.nativeForm()).pretty(wanted, Format.YAML);
         if (yaml.equals(Json.yaml(input.get("wanted")))) {
             return;
-        }
-        if (!areKnown) {
-            throw new ReconcilerException(
-                    FaultKind.CONFLICT,
-                    call.path()
-                            + " has integers as map keys or other literals, which this agent would write as texts; upgrade the agent to release 0.5");
         }
         if (call.isNative()) {
             input.addProperty(YAML, yaml);

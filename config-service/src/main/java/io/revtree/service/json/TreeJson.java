@@ -75,16 +75,11 @@ public final class TreeJson {
     }
 
     /** Writes the members of a record into an open object. The URL of a next page is left to the server. */
-    public void members(JsonWriter out, Object record) throws IOException {
-        membersExcept(null, out, record);
-    }
-
-    /** Does the same without one member, whose name another record of the same object needs. */
     @SuppressWarnings("unchecked") // the member has the type of the items
-    public void membersExcept(@Nullable String omitted, JsonWriter out, Object record) throws IOException {
+    public void members(JsonWriter out, Object record) throws IOException {
         for (Member member : RecordType.of(record.getClass()).members()) {
             Object value = member.inJsonOf(record);
-            if (value == null || value instanceof NextPage || member.name().equals(omitted)) {
+            if (value == null || value instanceof NextPage) {
                 continue;
             }
             if (member.has(Adapter.INLINE)) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param depth the levels of children that the answer showed; -1 for all
  * @param content the hash of the stored bytes, which is all that a conditional write compares
- * @param schema the hash of the schema, which gives the same bytes other names; empty in the tags of releases up to 0.3
+ * @param schema the hash of the schema, which gives the same bytes other names
  * @param isEffective whether the answer had inherited values. No write accepts such a tag, whose content can be the id of a commit
  */
 public record ContentTag(int depth, RevisionId content, String schema, boolean isEffective) {
@@ -51,7 +51,7 @@ public record ContentTag(int depth, RevisionId content, String schema, boolean i
     public static @Nullable ContentTag parse(String text) {
         boolean isEffective = text.startsWith(EFFECTIVE);
         String[] parts = text.substring(isEffective ? EFFECTIVE.length() : 0).split("-", 3);
-        if (parts.length < 2 || (parts.length == 3 && parts[2].length() != SCHEMA_DIGITS)) {
+        if (parts.length < 3 || parts[2].length() != SCHEMA_DIGITS) {
             return null;
         }
         try {
@@ -59,7 +59,7 @@ public record ContentTag(int depth, RevisionId content, String schema, boolean i
             return new ContentTag(
                     depth.equals(ALL) ? -1 : Integer.parseUnsignedInt(depth),
                     RevisionId.parse(parts[1]),
-                    parts.length == 3 ? parts[2] : "",
+                    parts[2],
                     isEffective);
         } catch (IllegalArgumentException e) {
             return null;
@@ -73,6 +73,7 @@ public record ContentTag(int depth, RevisionId content, String schema, boolean i
                 + (depth < 0 ? ALL : String.valueOf(depth))
                 + '-'
                 + content
-                + (schema.isEmpty() ? "" : '-' + schema);
+                + '-'
+                + schema;
     }
 }
