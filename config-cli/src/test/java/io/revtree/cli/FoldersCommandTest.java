@@ -20,7 +20,7 @@ class FoldersCommandTest {
         String config = folder.resolve("config").toString();
         String key = folder.resolve("key").toString();
         revtree.run("export", "--dir", config, "--split", "/devices/*").succeeds();
-        assertThat(revtree.run("folders").succeeds().out()).matches("config [0-9a-f]{12} exported\\R");
+        assertThat(revtree.run("folders").succeeds().out()).matches("config\t[0-9a-f]{12}\texported\\R");
 
         revtree.file("config/devices/new.yaml", "snmp_community: public\n");
         assertThat(revtree.run("apply", config).err()).contains("/devices/new snmp_community", "[unmarked-secret]");
@@ -39,7 +39,7 @@ class FoldersCommandTest {
                         .strip())
                 .toList();
         assertThat(printed)
-                .containsExactly("config " + head.substring(0, 12) + " applied to main", "forgot the folder config");
+                .containsExactly("config\t" + head.substring(0, 12) + "\tapplied to main", "forgot the folder config");
         assertThat(revtree.run("folders").succeeds().out()).isEmpty();
         assertThat(revtree.run("folders", "--forget", "config").err()).contains("there is no folder 'config'");
     }
@@ -56,7 +56,7 @@ class FoldersCommandTest {
 
             assertThat(ofReader.code()).isZero();
             assertThat(ofReader.err()).contains("a prune before the first apply can drop the exported commit");
-            assertThat(served.direct().run("folders").succeeds().out()).matches("kept [0-9a-f]{12} exported\\R");
+            assertThat(served.direct().run("folders").succeeds().out()).matches("kept\t[0-9a-f]{12}\texported\\R");
         }
     }
 

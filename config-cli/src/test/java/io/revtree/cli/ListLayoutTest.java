@@ -81,11 +81,11 @@ class ListLayoutTest {
                         "proposals",
                         "ID STATE TIME PROPOSER BRANCH INTO TITLE STATUS",
                         "1\topen\tTIME\ttester\tPROPOSED\tmain\tfirst\tready\n"),
-                Arguments.of("folders", "FOLDER COMMIT STATE", "config ID exported\n"),
+                Arguments.of("folders", "FOLDER COMMIT STATE", "config\tID\texported\n"),
                 Arguments.of(
                         "token --list --tokens DIR/tokens",
                         "NAME ROLE EXPIRY",
-                        "anna  write  never expires\nci    read   never expires\n"),
+                        "anna\twrite\tnever expires\nci\tread\tnever expires\n"),
                 Arguments.of(
                         "refs /devices/olt-1", "PATH FIELD TARGET", "/devices/onu%2F2\tparent_id\t/devices/olt-1\n"),
                 Arguments.of(

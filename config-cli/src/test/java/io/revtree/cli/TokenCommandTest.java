@@ -53,7 +53,7 @@ class TokenCommandTest {
         assertThat(revtree.run("token", "ci", "--keep-old", "1h").err())
                 .contains("stays valid until", "with the role read", "the new token never expires");
         assertThat(revtree.run("token", "--list").out())
-                .matches("ci  read   expires \\S+Z  old\nci  read   never expires\n");
+                .matches("ci\tread\texpires \\S+Z  old\nci\tread\tnever expires\n");
     }
 
     @Test

@@ -7,8 +7,6 @@ import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Table;
 import io.revtree.folder.FolderStatus;
-import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,13 +44,13 @@ public final class FoldersCommand extends StoreCommand {
     }
 
     private static void print(FolderStatus folder, Table table) {
-        Consumer<List<String>> row = cells -> table.line(String.join(" ", cells), cells);
         for (FolderStatus.Base base : folder.bases()) {
-            row.accept(List.of(folder.name(), CommitLines.shortId(base.commit()), "applied to " + base.branch()));
+            table.line(String.join(
+                    "\t", folder.name(), CommitLines.shortId(base.commit()), "applied to " + base.branch()));
         }
         Commit exported = folder.exported();
         if (exported != null) {
-            row.accept(List.of(folder.name(), CommitLines.shortId(exported), "exported"));
+            table.line(String.join("\t", folder.name(), CommitLines.shortId(exported), "exported"));
         }
     }
 }

@@ -110,17 +110,13 @@ public final class TokenCommand extends Subcommand {
 
     private void list(List<TokenLine> tokens, Path file, Output out) {
         Instant now = Instant.now();
-        int width = tokens.stream().mapToInt(each -> each.name().length()).max().orElse(0);
         try (Table table = new Table(out, "NAME", "ROLE", "EXPIRY")) {
             for (TokenLine each : tokens) {
                 String expiry = (each.expiry() == null
                                 ? "never expires"
                                 : (each.isExpired(now) ? "expired " : "expires ") + each.expiry())
                         + (each.isOld() ? "  old" : "");
-                String padded = each.name() + " ".repeat(width - each.name().length());
-                table.line(
-                        Text.plain("%s  %-5s  %s".formatted(padded, word(each.role()), expiry)),
-                        List.of(Text.plain(each.name()), word(each.role()), expiry));
+                table.line(String.join("\t", Text.plain(each.name()), word(each.role()), expiry));
             }
         }
         out.flush();

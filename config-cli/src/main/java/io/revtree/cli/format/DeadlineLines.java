@@ -20,7 +20,7 @@ public final class DeadlineLines {
 
     /** Returns a line with the short id, state, branch, author and subject, separated by tabs. */
     public static String line(DeadlineStatus status, Style style) {
-        String state = state(status, style);
+        String state = state(status);
         return String.join(
                 "\t",
                 style.id(CommitLines.shortId(status.commit())),
@@ -30,14 +30,13 @@ public final class DeadlineLines {
                 Text.plain(status.subject()));
     }
 
-    /** A pipe gets the released words, which scripts may compare. */
-    private static String state(DeadlineStatus status, Style style) {
+    private static String state(DeadlineStatus status) {
         return switch (status.state()) {
             case WAITING -> status.isOverdue() ? "overdue" : left(status) + " left";
             case CONFIRMING -> "confirming";
-            case TAKING_BACK -> style.isForReader() ? "rolling back" : "taking back";
+            case TAKING_BACK -> "rolling back";
             case CONFIRMED -> "confirmed";
-            case TAKEN_BACK -> style.isForReader() ? "rolled back" : "taken back";
+            case TAKEN_BACK -> "rolled back";
         };
     }
 

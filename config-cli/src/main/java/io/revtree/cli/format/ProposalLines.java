@@ -26,7 +26,7 @@ public final class ProposalLines {
                 Text.plain(proposal.title()) + status("\t", proposal, style.isForReader()));
     }
 
-    /** A column in a pipe gets the released words, which scripts may compare. */
+    /** A pipe gets "taken back" for a rollback, which the manual promises to scripts. */
     private static String status(String separator, Proposal proposal, boolean isForReader) {
         Proposal.Status status = proposal.status();
         if (isForReader && status == Proposal.Status.TAKEN_BACK) {

@@ -41,11 +41,6 @@ public final class Table implements AutoCloseable {
         }
     }
 
-    /** Prints a row for which a pipe gets another line than its cells with tabs. */
-    public void line(String piped, List<String> cells) {
-        line(out.style().isForReader() ? String.join("\t", cells) : piped);
-    }
-
     private void add(List<String> cells) {
         batch.add(cells);
         batchChars += cells.stream().mapToInt(String::length).sum();
