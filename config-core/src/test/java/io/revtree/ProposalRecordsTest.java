@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Login;
+import io.revtree.proposal.ProposalProtos.Records;
 import io.revtree.proposal.ProposalRecords;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +47,29 @@ class ProposalRecordsTest {
                 .setApprover("p" + approver)
                 .setChange(change)
                 .build();
+    }
+
+    @Test
+    void theRequiredFeaturesThatRelease06HasStoredAreAccepted() {
+        Entry entry = open("anna");
+        Tree _ = new SideBranch<Tree>(
+                        root.repository(),
+                        SideRefs.PROPOSALS,
+                        Records.getDefaultInstance(),
+                        tree -> tree,
+                        (edited, stored) -> edited,
+                        tree -> List.of("required_approvers", "withdrawals"))
+                .commit(tree -> tree);
+
+        try (ConfigRoot later = ConfigRoot.load(store)) {
+            assertThat(later.verify().faults()).isEmpty();
+            assertThat(later.proposalRecords().list()).containsExactly(entry);
+            later.proposalRecords().approve(entry, approval(1, "first"));
+            assertThat(later.verify().faults()).isEmpty();
+        }
+        assertThat(requireNonNull(records.find(entry.getId())).getApprovalsList())
+                .extracting(Approval::getApprover)
+                .containsExactly("p1");
     }
 
     @Test

@@ -81,7 +81,7 @@ class MergeOptionsTest {
 
         var dryRun = revtree.run(example.get(0).substring("revtree ".length()).split(" ", -1));
 
-        assertThat(dryRun.err()).startsWith("revtree: programs of releases 0.1 and 0.2");
+        assertThat(dryRun.err()).doesNotContain("locks-out-programs");
         assertThat(dryRun.out().lines()).containsExactlyElementsOf(example.subList(1, example.size()));
         assertThat(revtree.run("schema").succeeds().out()).doesNotContain("deep_merge");
     }

@@ -177,7 +177,7 @@ class MigrationThroughServerTest {
         try (ServedStore served = new ServedStore(local, local.file("access.yaml", ACCESS))) {
             CommandLineRun anna = served.shell("anna", Role.ADMIN);
             CommandLineRun ben = served.shell("ben", Role.ADMIN);
-            assertThat(done(anna, migrate + " --propose", schema).err()).contains("release 0.4");
+            assertThat(done(anna, migrate + " --propose", schema).err()).contains("this is a conversion");
             assertThat(done(anna, migrate + " --propose", schema).err()).doesNotContain("has the migration");
             done(ben, migrate + " --propose", schema);
             assertThat(done(ben, "proposals 1").out()).contains("+ migration shift");

@@ -3,6 +3,8 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.proposal.ProposalProtos.Approval;
+import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
@@ -16,9 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An approval lasts as long as the token that gave it, or the tokens that rotations have put in its place. */
 class RevokedApprovalTest {
@@ -124,6 +130,40 @@ class RevokedApprovalTest {
         approve(ben);
         issue(HOUR);
         Files.writeString(file, Files.readString(file).replaceAll("#revtree:series .*\n", ""));
+
+        succeed(anna, "land", "1");
+    }
+
+    /** Replaces the stored approval by another form of it. */
+    private void rewriteApproval(Consumer<Approval.Builder> change) {
+        Entry entry = Objects.requireNonNull(root.proposalRecords().find(1));
+        Approval.Builder approval = entry.getApprovals(0).toBuilder();
+        change.accept(approval);
+        root.proposalRecords().approve(entry, approval.build());
+    }
+
+    @Test
+    void oneOfRelease06CountsUntilItsTokenIsRevoked() throws IOException {
+        approve(ben);
+        rewriteApproval(stored -> stored.setTokenChange(stored.getChange()).setChange("0".repeat(64)));
+        assertThat(review()).contains("ready to land");
+
+        issue(Duration.ZERO);
+
+        assertThat(review()).contains("the token that ben approved with was revoked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneOfRelease05CountsByTheNameOfItsToken(boolean isPartial) throws IOException {
+        approve(ben);
+        rewriteApproval(stored -> stored.getLoginBuilder().clearTokenSeries());
+        if (isPartial) {
+            rewriteApproval(
+                    stored -> stored.setPartialChange(stored.getChange()).setChange("0".repeat(64)));
+        }
+
+        issue(Duration.ZERO);
 
         succeed(anna, "land", "1");
     }

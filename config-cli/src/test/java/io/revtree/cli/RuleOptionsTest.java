@@ -83,7 +83,7 @@ class RuleOptionsTest {
                 .contains("1 declaration has validation rules, which are off", "revtree schema --rules");
         assertThat(revtree.run("schema").err()).contains("--rules");
         revtree.run("add", "/ports", "id=a", "vlan=7").commit();
-        assertThat(runExample("schema --rules")).contains("releases 0.1 and 0.2 cannot read a schema with rules");
+        assertThat(runExample("schema --rules")).contains("programs need config-rules to commit");
         revtree.run("set", "/ports/a", "vlan=5000").commit();
 
         for (var refused : List.of(revtree.run("schema", "--rules", "--dry-run"), revtree.run("schema", "--rules"))) {

@@ -54,7 +54,6 @@ class SchemaAdviceTest {
                         "plain-history",
                         "outdates-copies",
                         "outdates-copies"),
-                hazard("schema --deep-merge", "with deep merges", "locks-out-programs"),
                 hazard("schema --merge-key User.routes=to", "merge keys of User.routes", "no-effect"),
                 new Hazard(
                         "schema --schema NEW",
@@ -71,7 +70,6 @@ class SchemaAdviceTest {
                         "texts of --map",
                         "plain-history",
                         "migration-step",
-                        "locks-out-programs",
                         "locks-out-programs",
                         "outdates-copies",
                         "outdates-copies"));

@@ -143,7 +143,7 @@ class SecretOptionsTest {
                 .containsSubsequence(
                         "keep any plain values of User.password",
                         "docs/operations/removing-secrets.md",
-                        "releases 0.1 and 0.2 cannot read a schema with secrets",
+                        "programs need config-secrets",
                         "other secrets or another key: old;",
                         "export them again");
         assertThat(revtree.run("diff", "main~1", "main").out()).contains("password: secret sealed");

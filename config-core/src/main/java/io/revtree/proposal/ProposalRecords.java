@@ -42,7 +42,7 @@ public final class ProposalRecords implements Workflow {
     /** The most approvals that a proposal holds. */
     public static final int APPROVALS_MAX = 32;
 
-    /** The reason of a landed entry whose commit was rolled back. Release 0.3 prints it too. */
+    /** The reason of a landed entry whose commit was rolled back. It is stored, and so cannot change. */
     private static final String ROLLED_BACK = "taken back";
 
     private static final int OPEN_MAX = 1_000;
@@ -85,14 +85,7 @@ public final class ProposalRecords implements Workflow {
         return comments;
     }
 
-    /** Stops release 0.4 from using proposals while protections require approvers. It is let in again only if no proposal is open. */
-    public void markRequiredApprovers(boolean exist) {
-        if (areSupported()) {
-            entries.markRequiredApprovers(exist);
-        }
-    }
-
-    /** Returns the id of the change for which an approval was given. */
+    /** Returns the id of the change for which an approval was given. Releases 0.5 and 0.6 have stored it in any of three fields. */
     public static String changeOf(Approval approval) {
         if (!approval.getTokenChange().isEmpty()) {
             return approval.getTokenChange();
@@ -233,7 +226,6 @@ public final class ProposalRecords implements Workflow {
                         .addAllApprovals(old.getApprovalsList().stream()
                                 .filter(each -> !haveOneApprover(each, given))
                                 .toList())
-                        .setHasWithdrawal(true)
                         .build()));
     }
 

@@ -132,7 +132,7 @@ class SchemaWritesTest {
                     change(client, request.setExpect(dry.getResult().getChangeId()));
 
             assertThat(done.getResult().getOutcome()).isEqualTo("COMMITTED");
-            assertThat(dry.getWarningsList()).anyMatch(warning -> warning.contains("named migrations"));
+            assertThat(dry.getWarningsList()).anyMatch(warning -> warning.contains("this is a conversion"));
             assertThat(done.getResult().getAdviceList())
                     .isEqualTo(dry.getResult().getAdviceList())
                     .anyMatch(advice -> advice.getCode().equals("migration-step"));

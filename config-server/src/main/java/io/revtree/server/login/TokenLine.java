@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * #revtree:old TIME SUCCESSOR ROLE HASH NAME
  * </pre>
  *
- * <p>The last two are comments for release 0.3. It would refuse the whole file for an unknown role, and accept a certificate for the
- * name in any line that it can parse.
+ * <p>Any other line that begins with {@code #} is a comment.
  *
  * @param expiry the first moment at which the token is refused; null for never
  * @param successor for the old token of a rotation, the hash of the new one; otherwise null

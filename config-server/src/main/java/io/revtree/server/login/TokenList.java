@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The {@linkplain TokenLine lines} of a token file, as the command line edits them. Each call reads the whole file. Thread-safe.
  *
  * <p>A token continues the series of those that stay valid beside it. A line {@code #revtree:series SERIES HASH} records that for the time
- * after their lines are gone. Earlier releases keep it as a comment.
+ * after their lines are gone.
  */
 public final class TokenList {
 

@@ -1,8 +1,6 @@
 package io.revtree.service.access;
 
-import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
-import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -75,25 +73,17 @@ public final class Access {
         return new Permit(this, policy(), caller, tokenSeries, audit);
     }
 
-    /**
-     * Makes this the source of a server. For the present policy and each later one, it logs the warnings, and records in the store whether
-     * approvers are required: a server of release 0.4 keeps an older access file, and would land proposals without them.
-     */
+    /** Makes this the source of a server, which logs the warnings of the present policy and of each later one. */
     public Access served() {
         BoundPolicy policy = bound;
         isServed = true;
         if (policy != null) {
-            introduce(policy);
+            logWarnings(policy);
         }
         return this;
     }
 
-    private void introduce(BoundPolicy policy) {
-        try {
-            root.proposalRecords().markRequiredApprovers(!policy.required.isEmpty());
-        } catch (ConfigException | StoreException e) {
-            LOG.warn("the store does not record yet whether approvers are required: {}", e.getMessage());
-        }
+    private void logWarnings(BoundPolicy policy) {
         new RequiredApprovers(this, policy).warnings().forEach(LOG::warn);
     }
 
@@ -114,7 +104,7 @@ public final class Access {
             known = new BoundPolicy(policy, binding.get());
             bound = known;
             if (isServed) {
-                introduce(known);
+                logWarnings(known);
             }
         }
         return known;

@@ -36,7 +36,8 @@ public enum AdviceCode {
     IDLE_RECONCILER("The reconciler that is to confirm the commit is paused or stopped, or has no target for it."),
     WEAKENS_SCHEMA("A change of the schema may weaken a rule or a secret, or ends an inheritance."),
     PLAIN_HISTORY("History and backups keep the plain values of a field that becomes a secret."),
-    LOCKS_OUT_PROGRAMS("Programs of an earlier release, or with the previous schema, cannot use the new one."),
+    LOCKS_OUT_PROGRAMS(
+            "Programs with the previous schema, or without a library that the new one needs, cannot use it."),
     OUTDATES_COPIES("Exported folders or other branches do not fit the new schema."),
     NO_EFFECT("The schema declares rules or merge keys that are switched off."),
     MIGRATION_STEP("A step of a migration is skipped, is repeated, cannot be reversed, or publishes its values.");

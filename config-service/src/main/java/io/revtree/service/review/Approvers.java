@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 /** The rules by which approvals of one change are valid. An {@link ApprovalTally} adds them up. Not thread-safe. */
 final class Approvers {
 
-    private static final String NO_CHANGE = "0".repeat(64);
-
     private final Permit caller;
     private final Entry entry;
     private final Change change;
@@ -262,7 +260,7 @@ final class Approvers {
                 && approver.required().contains(new Who.Token(approver.caller().name()));
     }
 
-    /** Returns the record of the caller's approval. Earlier releases find it void if they would miss a reason for which it does not count. */
+    /** Returns the record of the caller's approval. */
     Approval approval(ChangeId approved, List<String> reads) {
         Identity approver = caller.caller();
         Login.Builder login = Login.newBuilder()
@@ -274,15 +272,9 @@ final class Approvers {
         approver.claims()
                 .forEach((name, values) -> login.putClaims(
                         name, Login.Values.newBuilder().addAllValues(values).build()));
-        Approval.Builder approval = Approval.newBuilder().setChange(NO_CHANGE);
-        if (!caller.tokenSeries().isEmpty()) {
-            approval.setTokenChange(approved.toString());
-        } else if (reads.isEmpty() && judged().stream().allMatch(place -> counts(caller, place))) {
-            approval.setChange(approved.toString());
-        } else {
-            approval.setPartialChange(approved.toString());
-        }
-        return approval.setApprover(approver.name())
+        return Approval.newBuilder()
+                .setChange(approved.toString())
+                .setApprover(approver.name())
                 .setInputs(isCheck(caller) || !reads.isEmpty() ? Bridge.CORE.inputsDigest(change, reads) : "")
                 .addAllReads(reads)
                 .setLogin(login)

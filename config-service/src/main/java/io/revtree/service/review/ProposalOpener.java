@@ -219,7 +219,6 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
 
     private Entry.Builder entry(String into, @Nullable Deadline deadline) {
         checkFormat(root);
-        markRequiredApprovers(root, permit);
         if (root.proposalRecords().targetOf(into) != null) {
             throw RequestException.unfit("branch '" + into + "' belongs to a proposal; commit to it without proposing");
         }
@@ -231,13 +230,6 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 ? entry
                 : entry.setWithin(TimeUnit.MICROSECONDS.convert(deadline.within()))
                         .setReconciler(Objects.requireNonNullElse(deadline.reconciler(), ""));
-    }
-
-    /** A server makes the mark when it reads its policy, but the store may have been away then, or another server has removed it. */
-    static void markRequiredApprovers(ConfigRoot root, Permit permit) {
-        if (!permit.required().isEmpty()) {
-            root.proposalRecords().markRequiredApprovers(true);
-        }
     }
 
     static void checkFormat(ConfigRoot root) {

@@ -184,7 +184,6 @@ public final class RootProposals implements Proposals {
         TrialMerge trial = trial(view);
         Approval approval =
                 trial.approval(Objects.requireNonNull(expect, "an approval needs the id of a change"), reads);
-        ProposalOpener.markRequiredApprovers(root, permit);
         Entry approved = present(id, records.approve(view.entry(), approval));
         checkOpen(approved);
         audit("approval", view.entry(), Map.of("change", expect.toString()));

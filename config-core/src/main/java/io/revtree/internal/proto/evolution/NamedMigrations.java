@@ -97,9 +97,6 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                         absent.stream(),
                         idle.stream().map(mapping -> "value " + mapping.from() + " of " + mapping.field()))
                 .forEach(name -> warnings.add("the stored schema has no " + name + ", so its steps are skipped"));
-        if (stored.migrations().names().isEmpty()) {
-            warnings.add(SchemaHazards.FIRST_NAME);
-        }
         warnings.addAll(uncopied(stored, migration));
         warnings.addAll(edited(stored.migrations()));
         return new Plan(

@@ -1,7 +1,6 @@
 package io.revtree.internal.proto.evolution;
 
 import io.revtree.internal.proto.descriptor.SchemaProblems;
-import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +12,6 @@ public final class SchemaHazards {
     public static final String CONVERSION =
             "this is a conversion, even if no value changes; running programs with a schema of their own fail on this branch until they are started again with the new one";
 
-    static final String FIRST_NAME = unreadable("release 0.4 and earlier", "named migrations");
-
     private SchemaHazards() {}
 
     /** Returns the warning for stored fields that become secrets. */
@@ -25,30 +22,16 @@ public final class SchemaHazards {
 
     /** Returns a warning for each kind of program that can use only the older one of two stored schemas. */
     public static List<String> lockOuts(TreeSchema older, TreeSchema newer) {
-        MigrationLog had = older.migrations();
-        MigrationLog has = newer.migrations();
         List<String> warnings = new ArrayList<>();
-        if (has.era() > had.era()) {
+        if (newer.migrations().era() > older.migrations().era()) {
             warnings.add(CONVERSION);
         }
-        if (had.names().isEmpty() && !has.names().isEmpty()) {
-            warnings.add(FIRST_NAME);
-        } else if (had.isEmpty() && !has.isEmpty()) {
-            warnings.add(unreadable("release 0.3 and earlier", "migrations"));
+        if (newer.hasRules() && !older.hasRules()) {
+            warnings.add("programs need config-rules to commit to a branch with rules; add it to any that lacks it");
         }
-        boolean gainsRules = newer.hasRules() && !older.hasRules();
-        boolean gainsSecrets = newer.sealingKey() != null && older.sealingKey() == null && !older.hasSecrets();
-        if (gainsRules || gainsSecrets || (newer.isDeepMerge() && !older.isDeepMerge())) {
-            warnings.add(
-                    unreadable("releases 0.1 and 0.2", gainsRules ? "rules" : gainsSecrets ? "secrets" : "deep merges")
-                            + (gainsRules ? ". Later programs need config-rules to commit" : "")
-                            + (gainsSecrets ? ". Writing a secret needs config-secrets" : ""));
+        if (newer.sealingKey() != null && older.sealingKey() == null && !older.hasSecrets()) {
+            warnings.add("programs need config-secrets to write a secret; add it to any that lacks it");
         }
         return warnings;
-    }
-
-    private static String unreadable(String releases, String feature) {
-        return "programs of " + releases + " cannot read a schema with " + feature
-                + ", and fail on a branch that has it; upgrade any that still runs";
     }
 }

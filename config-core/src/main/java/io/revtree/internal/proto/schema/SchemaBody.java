@@ -43,11 +43,11 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The same for a reconciler whose calls have the native form, which release 0.4 cannot write. */
     public static final String NATIVE = "native";
 
-    /** The feature of the proposals' side branch while protections require approvers, whom release 0.4 would not wait for. */
-    public static final String REQUIRED_APPROVERS = "required_approvers";
+    /** The feature of the proposals' side branch that releases 0.5 and 0.6 have stored while protections required approvers. */
+    private static final String REQUIRED_APPROVERS = "required_approvers";
 
-    /** The same while an open proposal has lost an approval, which a landing of release 0.5 may have read before. */
-    public static final String WITHDRAWALS = "withdrawals";
+    /** The same from release 0.6, while an open proposal had lost an approval. */
+    private static final String WITHDRAWALS = "withdrawals";
 
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 

@@ -5,16 +5,13 @@ import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Records;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,37 +22,16 @@ public final class ProposalEntries {
     static final int ENDED_MAX = 200;
 
     /** One state of the side branch. */
-    private record Stored(long lastId, boolean hasRequiredApprovers, SideTable<Entry> entries) {
+    private record Stored(long lastId, SideTable<Entry> entries) {
         static Stored of(Tree tree) {
             Records header = (Records) tree.root().message();
-            return new Stored(
-                    header.getLastId(),
-                    header.getHasRequiredApprovers(),
-                    new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
+            return new Stored(header.getLastId(), new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
         }
 
         Tree writeTo(Tree tree) {
             Records header = ((Records) tree.root().message())
-                    .toBuilder()
-                            .setLastId(lastId)
-                            .setHasRequiredApprovers(hasRequiredApprovers)
-                            .build();
+                    .toBuilder().setLastId(lastId).build();
             return entries.writeTo(tree.update(ConfigPath.ROOT, header, false));
-        }
-
-        Stored with(long id, SideTable<Entry> table) {
-            return new Stored(id, hasRequiredApprovers, table);
-        }
-
-        List<String> features() {
-            List<String> features = new ArrayList<>();
-            if (hasRequiredApprovers) {
-                features.add(SchemaBody.REQUIRED_APPROVERS);
-            }
-            if (entries.all().anyMatch(each -> each.getHasWithdrawal() && each.getState() == Entry.State.OPEN)) {
-                features.add(SchemaBody.WITHDRAWALS);
-            }
-            return features;
         }
 
         Optional<Entry> withToken(long token) {
@@ -74,12 +50,7 @@ public final class ProposalEntries {
 
     public ProposalEntries(Repository repository) {
         this.side = new SideBranch<>(
-                repository,
-                SideRefs.PROPOSALS,
-                Records.getDefaultInstance(),
-                Stored::of,
-                Stored::writeTo,
-                Stored::features);
+                repository, SideRefs.PROPOSALS, Records.getDefaultInstance(), Stored::of, Stored::writeTo);
     }
 
     /** Reads all entries, by rising number. */
@@ -106,7 +77,7 @@ public final class ProposalEntries {
             Entry entry = next.apply(state.entries.all().toList(), state.lastId)
                     .setToken(token)
                     .build();
-            return state.with(entry.getId(), state.entries.put(entry));
+            return new Stored(entry.getId(), state.entries.put(entry));
         });
         return after.withToken(token).orElseThrow();
     }
@@ -115,19 +86,9 @@ public final class ProposalEntries {
     public @Nullable Entry change(Entry entry, UnaryOperator<Entry> change) {
         Stored after = side.commitIfExists(state -> {
             Entry old = state.find(entry);
-            return old == null ? state : state.with(state.lastId, put(state.entries, change.apply(old)));
+            return old == null ? state : new Stored(state.lastId, put(state.entries, change.apply(old)));
         });
         return after == null ? null : after.find(entry);
-    }
-
-    /** Sets the required feature for required approvers, or removes it unless a proposal is open. */
-    public void markRequiredApprovers(boolean exist) {
-        Predicate<Stored> isNeeded = state -> exist
-                || (state.hasRequiredApprovers
-                        && state.entries.all().anyMatch(each -> each.getState() == Entry.State.OPEN));
-        if (side.read(state -> state == null ? exist : state.hasRequiredApprovers != isNeeded.test(state))) {
-            Stored _ = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries));
-        }
     }
 
     /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
@@ -138,7 +99,7 @@ public final class ProposalEntries {
                 return state;
             }
             boolean givesBack = old.getState() == Entry.State.DRAFT && state.lastId == old.getId();
-            return state.with(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
+            return new Stored(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
         });
     }
 
