@@ -12,8 +12,6 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +35,6 @@ public final class KvStores {
 
     private static final int BROKEN_MAX = 16;
 
-    /** The class in the message of a NoSuchMethodError, such as {@code 'int lib.Client.port(java.lang.String)'}. */
-    private static final Pattern CLASS_OF_MEMBER = Pattern.compile("([\\w.$]+)\\.[\\w$<>]+\\(");
-
     private KvStores() {}
 
     /**
@@ -50,7 +45,7 @@ public final class KvStores {
      * @return the store, ready for use
      * @throws InvalidStoreUrlException if the URL is malformed, no provider opens its scheme, or the provider does not
      *     know an option; the message contains no secrets
-     * @throws StoreException if several providers open its scheme, a client library is too old, or the store cannot be used, as
+     * @throws StoreException if several providers open its scheme, or the store cannot be used, as
      *     {@link KvStoreProvider#open} describes
      */
     public static KvStore open(String url) {
@@ -75,29 +70,7 @@ public final class KvStores {
     static KvStore open(StoreUrl url) {
         KvStoreProvider provider = providerOf(url);
         url.checkOptions(provider.options());
-        try {
-            return provider.open(url);
-        } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {
-            throw new StoreException(unfitLibrary(url, provider, e), e);
-        }
-    }
-
-    /** Returns the message for a client library that lacks what the store uses, because another version was selected. */
-    private static String unfitLibrary(StoreUrl url, KvStoreProvider provider, LinkageError error) {
-        String lacking = String.valueOf(error.getMessage());
-        String library = "a library";
-        Matcher member = CLASS_OF_MEMBER.matcher(lacking);
-        if (member.find()) {
-            try {
-                library = placeOf(Class.forName(
-                        member.group(1), false, provider.getClass().getClassLoader()));
-            } catch (ClassNotFoundException | LinkageError e) {
-                // Without the name of the library, the message still says what is missing.
-            }
-        }
-        return "the store for " + url.scheme() + ": URLs cannot use " + library + ", which lacks " + lacking
-                + "; it is probably too old: let your build select the version that the store asks for, or a newer one"
-                + " (mvn dependency:tree shows the selected ones)";
+        return provider.open(url);
     }
 
     private static KvStoreProvider providerOf(StoreUrl url) {

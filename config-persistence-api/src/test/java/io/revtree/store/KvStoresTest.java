@@ -43,25 +43,6 @@ class KvStoresTest {
         }
     }
 
-    /** Calls a method that the library on the class path does not have. */
-    public static final class Newer implements KvStoreProvider {
-
-        @Override
-        public Set<String> schemes() {
-            return Set.of("newer");
-        }
-
-        @Override
-        public List<StoreOption> options() {
-            return List.of();
-        }
-
-        @Override
-        public KvStore open(StoreUrl url) {
-            throw new NoSuchMethodError("'void org.assertj.core.api.Assertions.addedLater(java.lang.String)'");
-        }
-    }
-
     /** One of two that open the same scheme. */
     public static class OneTwin implements KvStoreProvider {
 
@@ -101,9 +82,9 @@ class KvStoresTest {
 
     @Test
     void aSchemeOfNoProviderIsRefusedWithThoseFoundAndTheArtifactToAdd() {
-        refused("redis://h", "redis:", "the known schemes are newer, probe, probes, twin", "io.revtree:store-redis");
+        refused("redis://h", "redis:", "the known schemes are probe, probes, twin", "io.revtree:store-redis");
         refused("etcds://h", "io.revtree:store-etcd");
-        refused("foo:x", "foo:", "newer, probe, probes, twin", "check the spelling");
+        refused("foo:x", "foo:", "probe, probes, twin", "check the spelling");
     }
 
     @Test
@@ -114,11 +95,6 @@ class KvStoresTest {
     @Test
     void twoProvidersOfOneSchemeAreRefusedWithWhereTheyAre() {
         refused("twin:x", "OneTwin in file:", "OtherTwin in file:", "test-classes", "leave one");
-    }
-
-    @Test
-    void aLibraryThatIsTooOldIsNamedWithWhatItLacks() {
-        refused("newer:x", "assertj-core-", ".jar", "addedLater", "mvn dependency:tree");
     }
 
     @Test

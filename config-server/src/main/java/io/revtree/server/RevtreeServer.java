@@ -106,10 +106,8 @@ public final class RevtreeServer implements AutoCloseable {
      *
      * @param root the tree, which stays open when the server is closed
      * @return a new builder
-     * @throws IllegalStateException if the application's build has selected a Jetty that is too old
      */
     public static Builder builder(ConfigRoot root) {
-        JettyVersion.check();
         return new Builder(root);
     }
 

@@ -28,20 +28,23 @@ final class ExistingJedisClient implements MasterConnector {
      *
      * @throws IllegalArgumentException if the client is of a kind that hides its connections
      */
-    @SuppressWarnings("IfChainToSwitch") // a switch would load all three classes, and an older Jedis can lack some
     ExistingJedisClient(UnifiedJedis client, RedisSettings settings) {
         faults = new RedisFaults(settings);
-        if (client instanceof RedisClient single) {
-            masterPool = single::getPool;
-        } else if (client instanceof RedisSentinelClient sentinels) {
-            masterPool = () ->
-                    sentinels.getPrimaryNodesConnectionMap().values().iterator().next();
-        } else if (client instanceof RedisClusterClient cluster) {
-            masterPool = () -> poolOfNode(cluster, new RedisKeys(settings.prefix()));
-        } else {
-            throw new IllegalArgumentException("a store needs a RedisClient, RedisSentinelClient or RedisClusterClient"
-                    + " of Jedis, and this is a " + client.getClass().getName());
-        }
+        masterPool = switch (client) {
+            case RedisClient single -> single::getPool;
+            case RedisSentinelClient sentinels ->
+                () -> sentinels
+                        .getPrimaryNodesConnectionMap()
+                        .values()
+                        .iterator()
+                        .next();
+            case RedisClusterClient cluster -> () -> poolOfNode(cluster, new RedisKeys(settings.prefix()));
+            default ->
+                throw new IllegalArgumentException(
+                        "a store needs a RedisClient, RedisSentinelClient or RedisClusterClient"
+                                + " of Jedis, and this is a "
+                                + client.getClass().getName());
+        };
     }
 
     private static Pool<Connection> poolOfNode(RedisClusterClient cluster, RedisKeys keys) {

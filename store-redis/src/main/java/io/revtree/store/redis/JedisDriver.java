@@ -10,8 +10,6 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -110,15 +108,7 @@ final class JedisDriver implements ClientLibrary {
 
         @Override
         public Connection create() {
-            List<Socket> opened = new ArrayList<>();
-            JedisSocketFactory factory = onlyOnce(() -> {
-                Socket socket = openSocket();
-                opened.add(socket);
-                return socket;
-            });
-            Connection connection = new JedisConnection(factory, config(), opened);
-            connection.connect();
-            return connection;
+            return new Connection(onlyOnce(this::openSocket), config());
         }
 
         private JedisClientConfig config() {
@@ -160,9 +150,10 @@ final class JedisDriver implements ClientLibrary {
             }
         }
 
+        /** Closes the socket at once. {@code disconnect()} would first flush it, and so wait for a thread that is writing. */
         @Override
-        public void destroyObject(PooledObject<Connection> pooled) {
-            pooled.getObject().disconnect();
+        public void destroyObject(PooledObject<Connection> pooled) throws IOException {
+            pooled.getObject().forceDisconnect();
         }
 
         private Socket openSocket() {

@@ -1,5 +1,6 @@
 package io.revtree.store.redis;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import redis.clients.jedis.Connection;
@@ -44,6 +45,10 @@ final class JedisSubscription implements NodeClient.Subscription {
 
     @Override
     public void close() {
-        connection.disconnect();
+        try {
+            connection.forceDisconnect();
+        } catch (IOException e) {
+            // The socket is not used again.
+        }
     }
 }

@@ -70,31 +70,19 @@ final class LettuceDriver implements ClientLibrary {
                 .autoReconnect(false)
                 .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
                 .protocolVersion(ProtocolVersion.RESP2)
+                .maintNotificationsConfig(MaintNotificationsConfig.disabled())
                 // LettuceChannel has a timeout of its own.
                 .timeoutOptions(TimeoutOptions.builder().timeoutCommands(false).build())
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(settings.connectTimeout())
                         .keepAlive(true)
                         .build());
-        try {
-            MaintenanceNotifications.disable(options);
-        } catch (LinkageError e) {
-            // Lettuce 6 has none.
-        }
         TlsSettings tls = settings.tls();
         if (tls != null) {
             SslOptions.Builder ssl = SslOptions.builder().jdkSslProvider().trustManager(tls.trust());
             options.sslOptions((tls.keys() == null ? ssl : ssl.keyManager(tls.keys())).build());
         }
         return options.build();
-    }
-
-    /** Notifications that Lettuce 7 asks the server for. A class of its own, because Lettuce 6 lacks what it uses. */
-    private static final class MaintenanceNotifications {
-
-        static void disable(ClientOptions.Builder options) {
-            options.maintNotificationsConfig(MaintNotificationsConfig.disabled());
-        }
     }
 
     /** Looks up a host. Lettuce checks the certificate for the name in the result. */

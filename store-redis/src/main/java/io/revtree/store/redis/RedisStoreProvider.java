@@ -91,16 +91,7 @@ public final class RedisStoreProvider implements KvStoreProvider {
      */
     public static KvStore openOnJedis(StoreUrl url, UnifiedJedis client) {
         RedisSettings settings = clientSettings(url);
-        ExistingJedisClient connector;
-        try {
-            connector = new ExistingJedisClient(client, settings);
-        } catch (NoClassDefFoundError e) {
-            throw new StoreException(
-                    "a store can only share a RedisClient of Jedis, and the Jedis of this program is too old to have one;"
-                            + " select a newer one, or open the store by a URL with the host",
-                    e);
-        }
-        return RedisStore.open(settings, connector);
+        return RedisStore.open(settings, new ExistingJedisClient(client, settings));
     }
 
     /**

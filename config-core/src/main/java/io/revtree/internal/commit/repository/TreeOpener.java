@@ -15,7 +15,6 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.PruneRetry;
 import io.revtree.internal.commit.refs.HeadRef;
-import io.revtree.internal.commit.refs.ProtobufVersion;
 import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.SideRefs;
@@ -72,7 +71,6 @@ public final class TreeOpener {
 
     /** Prepares to open or create the tree of a store. */
     public TreeOpener(KvStore store, TreeSettings settings) {
-        ProtobufVersion.check();
         this.store = settings.observer().isEmpty() ? store : new ObservedStore(store, settings.observer());
         this.limits = store.limits();
         this.settings = settings;
