@@ -122,7 +122,6 @@
     <version.axe>4.14.1</version.axe>
     <version.assertj>3.27.7</version.assertj>
     <version.commonmark>0.33.0</version.commonmark>
-    <version.japicmp>1.1.0</version.japicmp>
     <version.jazzer>0.30.0</version.jazzer>
     <version.json-schema-validator>3.0.9</version.json-schema-validator>
     <version.jmh>1.37</version.jmh>
@@ -547,18 +546,6 @@
         <groupId>com.flipkart.zjsonpatch</groupId>
         <artifactId>zjsonpatch</artifactId>
         <version>${version.zjsonpatch}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp</artifactId>
-        <version>${version.japicmp}</version>
-        <exclusions>
-          <exclusion>
-            <!-- For reports in XML. -->
-            <groupId>org.glassfish.jaxb</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
