@@ -12,25 +12,16 @@
 
   <modules>
     <module>inventory</module>
-    <module>rocksdb</module>
     <module>redis</module>
     <module>cassandra</module>
-    <module>consul</module>
     <module>etcd</module>
     <module>all</module>
     <module>all-reversed</module>
-    <module>boot-3-redis</module>
-    <module>boot-3-cassandra</module>
-    <module>boot-3-postgres</module>
-    <module>boot-3-server</module>
-    <module>boot-4-postgres</module>
-    <module>boot-4-redis</module>
-    <module>boot-4-cassandra</module>
+    <module>boot</module>
+    <module>boot-postgres</module>
     <module>client</module>
     <module>modules</module>
     <module>protoc-3</module>
-    <module>protobuf-3</module>
-    <module>jedis-6</module>
     <module>kotlin</module>
   </modules>
 
@@ -40,6 +31,7 @@
     <failIfNoTests>true</failIfNoTests>
     <version.junit>6.1.3</version.junit>
     <version.protobuf>4.36.2</version.protobuf>
+    <version.spring-boot>4.2.1</version.spring-boot>
   </properties>
 
   <repositories>

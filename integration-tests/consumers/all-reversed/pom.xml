@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>all-reversed</artifactId>
+  <description>All stores in the other order, with the BOM. Of two versions of a library at one depth, Maven selects the first.</description>
 
   <properties>
     <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd} ${postgres}</urls>

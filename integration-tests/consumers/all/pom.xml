@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>all</artifactId>
+  <description>All stores on one class path.</description>
 
   <properties>
     <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd} ${postgres}</urls>

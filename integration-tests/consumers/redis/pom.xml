@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>redis</artifactId>
+  <description>The store alone. Its POM excludes libraries of its client, and another store could hide that one is missing.</description>
 
   <properties>
     <urls>${redis} ${redis}?client=lettuce</urls>

@@ -25,16 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code mvn deploy} has filled.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tag("ci")
+@Tag("full")
 class ConsumersIT {
 
     private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "consumers");
     private static final int MINUTES = 15;
     private static final int LAST_LINES = 20;
-
-    /** The projects of a short run. */
-    private static final String ONE_OF_EACH_KIND =
-            "all,boot-3-postgres,boot-3-server,boot-4-postgres,boot-4-redis,client,modules,protobuf-3";
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */
     private static final String PUBLISHED =
@@ -66,12 +62,7 @@ class ConsumersIT {
     void projectsOfUsersCompileCommitAndRead() throws Exception {
         Path published = published();
         Path projects = copyProjects();
-        // One thread, because Maven 3.8 does not lock the local repository, to which all these projects write the same
-        // snapshots.
         List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-fae", "test"));
-        if (!Boolean.getBoolean("revtree.it.long")) {
-            command.addAll(List.of("--also-make", "--projects", ONE_OF_EACH_KIND));
-        }
         command.add("-Drevtree.repository=" + published);
         command.add("-Drevtree.version=" + version(published));
         for (Topology topology :

@@ -6,50 +6,54 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import consumers.inventory.Device;
 import consumers.inventory.Inventory;
 import io.revtree.ConfigRoot;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
 import java.net.URI;
-import java.nio.file.Path;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.annotation.Bean;
+import org.springframework.context.ConfigurableApplicationContext;
 
-class TreeBesideCassandraTest {
+/** An application that has a tree, and its own data in Cassandra. */
+class TreeInBootTest {
 
-    @SpringBootApplication(proxyBeanMethods = false)
-    static class Application {
+    @EnableAutoConfiguration
+    static class Application {}
 
-        @Bean
-        KvStore store(@Value("${tree}") String url) {
-            return KvStores.open(url);
-        }
-
-        @Bean
-        ConfigRoot root(KvStore store) {
-            return ConfigRoot.open(store, Inventory.getDefaultInstance());
-        }
+    static String[] urls() {
+        return System.getProperty("urls").split(" ");
     }
 
-    @Test
-    void anApplicationHasItsTreeOnDiskAndItsDataInCassandra(@TempDir Path folder) {
+    private static ConfigurableApplicationContext start(String url) {
         URI cassandra = URI.create(System.getProperty("cassandra").replace("{tree}", "none"));
         String[] login = cassandra.getUserInfo().split(":");
-        try (var context = new SpringApplicationBuilder(Application.class)
+        return new SpringApplicationBuilder(Application.class)
                 .properties(
-                        "tree=rocksdb:" + folder.resolve("tree"),
+                        "revtree.url=" + url.replace("{tree}", "boot-" + UUID.randomUUID()),
+                        "revtree.root-type=" + Inventory.class.getName(),
                         "spring.cassandra.contact-points=" + cassandra.getHost() + ":" + cassandra.getPort(),
                         "spring.cassandra.local-datacenter=datacenter1",
                         "spring.cassandra.username=" + login[0],
                         "spring.cassandra.password=" + login[1])
-                .run()) {
+                .run();
+    }
+
+    @ParameterizedTest
+    @MethodSource("urls")
+    void theStarterOpensATreeInEachStore(String url) {
+        try (var context = start(url)) {
             ConfigRoot root = context.getBean(ConfigRoot.class);
             root.add(
                     "/devices",
                     Device.newBuilder().setId("olt-01").setSite("Faro").build());
             assertEquals("Faro", root.get("/devices/olt-01", Device.class).getSite());
+        }
+    }
+
+    @Test
+    void theApplicationReachesItsOwnCassandra() {
+        try (var context = start("memory:")) {
             assertEquals(
                     "datacenter1",
                     context.getBean(CqlSession.class)

@@ -10,10 +10,10 @@
     <version>1</version>
   </parent>
 
-  <artifactId>boot-3-cassandra</artifactId>
+  <artifactId>boot-postgres</artifactId>
+  <description>A tree in the database of a Spring Boot application.</description>
 
   <properties>
-    <version.junit>5.12.2</version.junit>
     <enforcer.skip>true</enforcer.skip>
   </properties>
 
@@ -22,7 +22,7 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>3.5.16</version>
+        <version>${version.spring-boot}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -32,7 +32,20 @@
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-data-cassandra</artifactId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-flyway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>consumers</groupId>
@@ -41,17 +54,17 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
-      <artifactId>config-core</artifactId>
+      <artifactId>revtree-spring-boot-starter</artifactId>
       <version>${revtree.version}</version>
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
-      <artifactId>store-rocksdb</artifactId>
+      <artifactId>store-postgres</artifactId>
       <version>${revtree.version}</version>
     </dependency>
   </dependencies>
 
   <build>
-    <testSourceDirectory>../boot/cassandra</testSourceDirectory>
+    <testSourceDirectory>src/test/java</testSourceDirectory>
   </build>
 </project>

@@ -10,10 +10,12 @@
     <version>1</version>
   </parent>
 
-  <artifactId>boot-4-redis</artifactId>
+  <artifactId>boot</artifactId>
+  <description>The starter and all stores, with the versions of libraries that Spring Boot selects.</description>
 
   <properties>
     <enforcer.skip>true</enforcer.skip>
+    <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd} ${postgres}</urls>
   </properties>
 
   <dependencyManagement>
@@ -21,7 +23,7 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>4.2.1</version>
+        <version>${version.spring-boot}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -31,7 +33,7 @@
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter</artifactId>
+      <artifactId>spring-boot-starter-cassandra</artifactId>
     </dependency>
     <dependency>
       <groupId>consumers</groupId>
@@ -40,7 +42,27 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
-      <artifactId>config-core</artifactId>
+      <artifactId>revtree-spring-boot-starter</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-cassandra</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-consul</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-etcd</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-postgres</artifactId>
       <version>${revtree.version}</version>
     </dependency>
     <dependency>
@@ -48,9 +70,14 @@
       <artifactId>store-redis</artifactId>
       <version>${revtree.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-rocksdb</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
-    <testSourceDirectory>../boot/redis</testSourceDirectory>
+    <testSourceDirectory>src/test/java</testSourceDirectory>
   </build>
 </project>
