@@ -73,7 +73,7 @@
     <!-- The newest one of which a webjar is to be had. -->
     <version.ace>1.44.0</version.ace>
     <version.cassandra-driver>4.19.4</version.cassandra-driver>
-    <!-- The one that protovalidate is built with, as is RE2/J. -->
+    <!-- The one that protovalidate is built with, as is RE2/J. CEL 0.15 lacks a method that protovalidate 1.3.0 calls. -->
     <version.cel>0.14.0</version.cel>
     <version.checker-qual>4.5.0</version.checker-qual>
     <version.commons-pool2>2.13.1</version.commons-pool2>
@@ -90,9 +90,10 @@
     <version.jackson>2.23.1</version.jackson>
     <version.jedis>8.0.2</version.jedis>
     <version.jetcd>0.8.7</version.jetcd>
-    <!-- The newest one of which jetty-ee10-servlet is to be had. -->
+    <!-- The newest one of which jetty-ee11-servlet is to be had. -->
     <version.jetty>12.1.16</version.jetty>
     <version.jspecify>1.0.1</version.jspecify>
+    <!-- The newest one of which a webjar is to be had. -->
     <version.lit-html>3.3.2</version.lit-html>
     <version.micrometer>1.18.1</version.micrometer>
     <!-- The newest one of which the archive is to be had. -->
@@ -302,8 +303,8 @@
         <version>${version.jetty}</version>
       </dependency>
       <dependency>
-        <groupId>org.eclipse.jetty.ee10</groupId>
-        <artifactId>jetty-ee10-servlet</artifactId>
+        <groupId>org.eclipse.jetty.ee11</groupId>
+        <artifactId>jetty-ee11-servlet</artifactId>
         <version>${version.jetty}</version>
       </dependency>
       <dependency>

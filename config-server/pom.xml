@@ -82,8 +82,8 @@
     </dependency>
     <dependency>
       <!-- For gRPC alone. -->
-      <groupId>org.eclipse.jetty.ee10</groupId>
-      <artifactId>jetty-ee10-servlet</artifactId>
+      <groupId>org.eclipse.jetty.ee11</groupId>
+      <artifactId>jetty-ee11-servlet</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
