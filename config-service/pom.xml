@@ -116,6 +116,13 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <!-- Release reads the version from a resource. The manifest would be lost in the jar of an application. -->
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

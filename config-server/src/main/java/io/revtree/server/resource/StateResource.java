@@ -9,6 +9,7 @@ import io.revtree.server.http.Reply;
 import io.revtree.server.http.TreeUrl;
 import io.revtree.server.http.ValueForm;
 import io.revtree.service.Page;
+import io.revtree.service.Release;
 import io.revtree.service.TreeState;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.json.TreeJson;
@@ -31,6 +32,7 @@ public final class StateResource {
         return Reply.object(out -> {
                     out.name("default_branch").value(call.tree().branch());
                     out.name("store_id").value(call.tree().storeId());
+                    out.name("version").value(Release.VERSION);
                     TreeJson.PLAIN.member(out, "commit", state.commit());
                     values.schemaMembers(out, state.schema());
                 })

@@ -2,6 +2,7 @@ package io.revtree.service.client;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -18,6 +19,7 @@ import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Proposals;
+import io.revtree.service.Release;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
@@ -40,17 +42,19 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The service of a server, over its HTTP API. Answers and exceptions are those of the service behind it. A server that
- * cannot be reached is a {@link StoreException}, as a store is. Thread-safe.
+ * cannot be reached is a {@link StoreException}, as a store is, and so is a server of another {@link Release}. Thread-safe.
  */
 public final class ServerClient implements TreeService, AutoCloseable {
 
     private final Answers answers = new Answers(new ReceivedSchemas());
     private final JsonCodec codec = JsonCodec.ofSchemas(this::schemaOf, Schema::root, Schema::anyTypes)
             .withSecrets(type -> schemaOf(type).secretFields());
+    private final String server;
     private final Connection connection;
     private final Consumer<String> warnings;
     private final Queue<Closeable> open = new ConcurrentLinkedQueue<>();
@@ -59,6 +63,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
     private volatile @Nullable String branch;
 
     private ServerClient(ServerUrl address, Credentials credentials, Consumer<String> warnings) {
+        this.server = address.base();
         this.connection = new Connection(address, credentials, answers);
         this.warnings = warnings;
     }
@@ -84,10 +89,31 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public String storeId() {
-        return connection.json(ApiRequest.get("/v1/state"), state -> Answers.text(state, "store_id"));
+        return state(ApiRequest.get("/v1/state"), state -> Answers.text(state, "store_id"));
     }
 
-    /** Returns the connection once a state has come over it. That proves a server of this API, and brings a schema. */
+    /** Reads a state, with which all work begins. So a server of another release is refused before any write, and at no further request. */
+    private <T> T state(ApiRequest request, Function<JsonObject, T> read) {
+        return connection.send(request, "application/json", response -> {
+            JsonObject state = JsonParser.parseString(Connection.text(Connection.body(response)))
+                    .getAsJsonObject();
+            checkRelease(state); // first, since the schema of a later release may be unreadable
+            return read.apply(answers.object(state));
+        });
+    }
+
+    private void checkRelease(JsonObject state) {
+        String _ = Answers.text(state, "default_branch"); // throws for the JSON of another program
+        String version = Answers.textOrNull(state, "version");
+        String theirs = version == null ? "0.6 or earlier" : Release.of(version);
+        String ours = Release.of(Release.VERSION);
+        if (!theirs.equals(ours)) {
+            throw new StoreException(server + " is a server of Revtree " + theirs + ", but this command line is of "
+                    + ours + "; upgrade the older one, so that both have the same release");
+        }
+    }
+
+    /** Returns the connection once a state has come over it. That proves a server of this release, and brings a schema. */
     private Connection checked() {
         String _ = branch();
         return connection;
@@ -95,7 +121,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public TreeHead head(@Nullable String name) {
-        return connection.json(ApiRequest.get("/v1/state").with("branch", name), state -> {
+        return state(ApiRequest.get("/v1/state").with("branch", name), state -> {
             String served = Answers.text(state, "default_branch");
             TreeHead head =
                     new RemoteHead(connection, answers, state, name == null ? served : name, new WriteRequests(codec));
@@ -106,7 +132,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public TreeState at(@Nullable String revision) {
-        return connection.json(ApiRequest.get("/v1/state").with("at", revision), state -> {
+        return state(ApiRequest.get("/v1/state").with("at", revision), state -> {
             TreeState read = new RemoteState(connection, answers, state);
             branch = Answers.text(state, "default_branch");
             return read;
@@ -264,6 +290,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public boolean keepExport(String folder, String revision, List<String> patterns, List<String> previous) {
+        // An export has read a state before, though through another client.
         return connection
                 .call(new KeepExport(folder, revision, patterns, previous))
                 .isKept();
