@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.NoCommonAncestorException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.secrets.CommitKeys;
@@ -25,6 +26,8 @@ import io.revtree.sample.Voltha;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -164,6 +167,36 @@ class BranchMergeTest {
             assertThat(store.listRefs(ExpiringRef.PREFIX)).hasSize(1);
         }
         assertThat(store.listRefs(ExpiringRef.PREFIX)).isEmpty();
+    }
+
+    @Test
+    void aMergeWhosePinHasExpiredRefusesACommitThatIsNoLongerKept() {
+        CommitObject from = add(branches.create("topic", main.head().commit()), "topic");
+        CommitObject before = add(main, "own");
+        try (PinnedMerge merge = new PinnedMerge(repository, main, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED);
+                ConfigRoot later = ConfigRoot.builder(store)
+                        .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(1)))
+                        .load()) {
+            merge.prepare();
+            later.deleteBranch("topic", Duration.ZERO);
+            later.collectGarbage();
+
+            assertThatThrownBy(() -> main.commit(info("merge"), merge)).isInstanceOf(PrunedRevisionException.class);
+            assertThat(later.refresh().commit()).isEqualTo(before.commit());
+        }
+    }
+
+    @Test
+    void aPreparedMergeIsMadeAgainIfTheHeadHasMoved() {
+        CommitObject from = add(branches.create("topic", main.head().commit()), "topic");
+        add(main, "own");
+        try (PinnedMerge merge = new PinnedMerge(repository, main, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED)) {
+            merge.prepare();
+            add(main, "later");
+
+            assertThat(main.commit(info("merge"), merge).next().tree().keys(ConfigPath.parse("/adapters")))
+                    .containsExactly("later", "own", "topic");
+        }
     }
 
     private BranchMerge merge(Branch into, CommitObject from) {
