@@ -147,7 +147,7 @@ class ApplicationTest {
 
         @ExceptionHandler
         ResponseEntity<String> answer(IllegalStateException fault) {
-            return ResponseEntity.status(HttpStatus.I_AM_A_TEAPOT).body(fault.getMessage());
+            return ResponseEntity.status(418).body(fault.getMessage());
         }
     }
 

@@ -103,7 +103,8 @@ class MigrationBeansTest {
 
     private static void failsWith(ApplicationContextRunner release, String... explanation) {
         release.run(context -> {
-            FailureAnalysis analysis = new RevtreeFailureAnalyzer().analyze(context.getStartupFailure());
+            FailureAnalysis analysis =
+                    new RevtreeFailureAnalyzer().analyze(Objects.requireNonNull(context.getStartupFailure()));
             assertThat(Objects.requireNonNull(analysis).getDescription()).contains(explanation);
         });
     }

@@ -171,7 +171,8 @@ class RevtreeAutoConfigurationTest {
     private static String explanation(ApplicationContextRunner runner) {
         String[] found = {""};
         runner.run(context -> {
-            FailureAnalysis analysis = new RevtreeFailureAnalyzer().analyze(context.getStartupFailure());
+            FailureAnalysis analysis =
+                    new RevtreeFailureAnalyzer().analyze(Objects.requireNonNull(context.getStartupFailure()));
             found[0] = Objects.requireNonNull(analysis).getDescription();
         });
         assertThat(found[0]).startsWith("Revtree could not open the tree: ").doesNotContain("\n");
@@ -202,7 +203,7 @@ class RevtreeAutoConfigurationTest {
     void faultsOfTheApplicationKeepTheirTrace() {
         application.withUserConfiguration(FaultyApplication.class).run(context -> {
             assertThat(context.getStartupFailure()).hasRootCauseInstanceOf(NodeNotFoundException.class);
-            assertThat(new RevtreeFailureAnalyzer().analyze(context.getStartupFailure()))
+            assertThat(new RevtreeFailureAnalyzer().analyze(Objects.requireNonNull(context.getStartupFailure())))
                     .isNull();
         });
     }

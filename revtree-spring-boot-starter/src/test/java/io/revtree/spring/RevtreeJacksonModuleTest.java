@@ -85,7 +85,8 @@ class RevtreeJacksonModuleTest {
                     .contains("\"after\":{\"field\":\"id\",\"json\":", "\"pointer\":\"/id\"}");
             assertThat(mapper.writeValueAsString(id.path())).isEqualTo("\"id\"");
             ConflictValues values = ConflictValues.of(null, new ConflictValue("id", "/id", 0, "1"), null);
-            assertThat(mapper.writeValueAsString(new Conflict("/adapters/a", "id", ADAPTER, ADAPTER, ADAPTER, values)))
+            assertThat(mapper.writeValueAsString(
+                            new Conflict("/adapters/a", "id", ADAPTER, ADAPTER, ADAPTER, values, null)))
                     .contains("\"values\":{\"base\":null,\"ours\":{", "\"pointer\":\"/id\"");
         }
     }

@@ -164,9 +164,9 @@ class SecretsTest {
 
     private static String explanation(ApplicationContextRunner runner) {
         String[] found = {""};
-        runner.run(context ->
-                found[0] = Objects.requireNonNull(new RevtreeFailureAnalyzer().analyze(context.getStartupFailure()))
-                        .getDescription());
+        runner.run(context -> found[0] = Objects.requireNonNull(
+                        new RevtreeFailureAnalyzer().analyze(Objects.requireNonNull(context.getStartupFailure())))
+                .getDescription());
         return found[0];
     }
 }

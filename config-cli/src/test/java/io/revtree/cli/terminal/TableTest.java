@@ -102,9 +102,8 @@ class TableTest {
         Output out = output(false, Style.Coloring.AUTO);
         try (Table table = new Table(out, "A", "B")) {
             table.line("東京\t x \t");
-            table.line("a b", List.of("a", "b"));
         }
         out.flush();
-        assertThat(screen.toString(UTF_8)).isEqualTo("東京\t x \t\na b\n");
+        assertThat(screen.toString(UTF_8)).isEqualTo("東京\t x \t\n");
     }
 }
