@@ -17,8 +17,6 @@
   <properties>
     <!-- The tests of this module take the longest. A third JVM would cost more than it saves: each compiles the whole product. -->
     <forkCount>2</forkCount>
-    <!-- Skips the tests of the runnable jar. -->
-    <jar.tests.skip>${modules.tests.skip}</jar.tests.skip>
     <keycloak.skip>true</keycloak.skip>
   </properties>
 
@@ -217,6 +215,26 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The jar's main class, which an old Java must be able to run. -->
+            <id>launcher</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>8</release>
+              <compileSourceRoots>${project.basedir}/src/main/java8</compileSourceRoots>
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:-options</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- `revtree init` with .proto files: the compiler that built the sources, for the platform that it ran on. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -267,7 +285,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <skip>${jar.tests.skip}</skip>
           <systemPropertyVariables>
             <keycloak.home>${project.build.directory}/keycloak-${version.keycloak}</keycloak.home>
           </systemPropertyVariables>
@@ -317,7 +334,7 @@
                   <addHeader>false</addHeader>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.revtree.cli.Main</mainClass>
+                  <mainClass>io.revtree.cli.Launcher</mainClass>
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>

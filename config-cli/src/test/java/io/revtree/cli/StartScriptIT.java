@@ -1,6 +1,7 @@
 package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.StringValue;
 import io.revtree.ConfigRoot;
@@ -232,6 +233,21 @@ class StartScriptIT {
                     .startsWith("revtree: ")
                     .hasLineCount(1);
         }
+    }
+
+    /** The tests on Cassandra need Java 17 anyway. */
+    @Test
+    void anOldJavaIsNamedAsTheCause() throws Exception {
+        Path old = Path.of(
+                "/usr/lib/jvm/java-17-openjdk-" + System.getProperty("os.arch").replace("aarch64", "arm64"));
+        assumeTrue(Files.isDirectory(old), "Debian's Java 17 is not installed");
+
+        ProgramRun run = ProgramRun.of(folder, List.of("./revtree", "--version"), Map.of("JAVA_HOME", old.toString()));
+
+        assertThat(run.err())
+                .isEqualTo("revtree: " + old
+                        + " has Java 17, which is too old: install Java 25 or newer, or set JAVA_HOME to it\n");
+        assertThat(run.code()).isEqualTo(127);
     }
 
     @Test
