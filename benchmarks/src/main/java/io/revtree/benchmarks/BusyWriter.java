@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One of several writers of a tree: a root with a cache of its own, whose threads update children without a pause. No two
- * threads update the same child, but the children of all threads are mixed in the container. It uses only what release
- * 0.2 has, so that it also runs with the jar of that release.
+ * threads update the same child, but the children of all threads are mixed in the container.
  */
 final class BusyWriter implements AutoCloseable {
 

@@ -83,7 +83,7 @@ final class CommandWorkloads {
         return perSecond;
     }
 
-    /** The launcher makes its archive of classes with the demonstration, which a kept release cannot run. So the first turn makes one. */
+    /** The launcher would make its archive of classes in the background, during the measurement. So the first turn makes one. */
     private String archiveOption(String command) {
         String archive = command + ".jsa";
         return (Files.exists(testbed.file(archive)) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + archive;

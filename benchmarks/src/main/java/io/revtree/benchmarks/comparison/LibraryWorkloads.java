@@ -25,12 +25,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 
 /**
  * The program that measures operations of the library, each on a new tree of 100,000 children. For each name of an operation in its input,
- * it takes a turn and prints the rate. It also runs on release 0.2, and must use no later API
- * without asking for it.
+ * it takes a turn and prints the rate. It runs on the other build too.
  */
 final class LibraryWorkloads implements AutoCloseable {
 
@@ -85,7 +83,10 @@ final class LibraryWorkloads implements AutoCloseable {
         return switch (operation) {
             case "commit-memory" -> pruned(tree(MEMORY), root -> commit(root, COMMITS_BETWEEN_PRUNES));
             case "transact-alone" -> pruned(tree(MEMORY), root -> transact(root, 1, 1));
-            case "transact-serializable" -> pruned(tree(MEMORY), this::transactSerializably);
+            case "transact-serializable" ->
+                pruned(
+                        tree(MEMORY),
+                        root -> transact(root.with(CommitOptions.standard().serializable()), 3, 1));
             case "transact-threads" -> pruned(tree(MEMORY), root -> transact(root, 1, THREADS));
             case "commit-rocksdb" -> syncedCommits(tree("rocksdb:commits"));
             case "bulk-add" -> bulkAdds();
@@ -122,15 +123,6 @@ final class LibraryWorkloads implements AutoCloseable {
             expect("commits after the prune", 1, root.log().count());
             return rate;
         };
-    }
-
-    private void transactSerializably(ConfigRoot root) {
-        if (Stream.of(CommitOptions.class.getMethods())
-                .anyMatch(method -> method.getName().equals("serializable"))) {
-            transact(root.with(CommitOptions.standard().serializable()), 3, 1);
-        } else {
-            transact(root, 1, 1);
-        }
     }
 
     /** Makes the commits between two prunes. Each reads some children, and updates the last one. No two threads share a child. */

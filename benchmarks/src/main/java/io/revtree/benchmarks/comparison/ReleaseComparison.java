@@ -1,7 +1,8 @@
 package io.revtree.benchmarks.comparison;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,7 +15,7 @@ final class ReleaseComparison {
             library("commit-memory", "single commits, with an untimed prune after each 50,000"),
             library("commit-rocksdb", "single synced commits"),
             library("transact-alone", "one read and one update"),
-            library("transact-serializable", "three reads and one update; the release runs the row above"),
+            library("transact-serializable", "three reads and one update"),
             library("transact-threads", "32 threads on different children"),
             library("bulk-add", "children, added in one commit"),
             library("read", "one child by its path"),
@@ -59,39 +60,36 @@ final class ReleaseComparison {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<String> releases = List.copyOf(RevtreeJar.releases().keySet());
-        List<String> words = new ArrayList<>(List.of(arguments));
-        if (words.contains("-h") || words.contains("--help")) {
-            System.out.println(usage(releases));
-            return;
+        if (arguments.length == 0 || !Files.isRegularFile(Path.of(arguments[0]))) {
+            boolean isHelp =
+                    List.of(arguments).contains("-h") || List.of(arguments).contains("--help");
+            (isHelp ? System.out : System.err).println(usage());
+            System.exit(isHelp ? 0 : 2);
         }
-        String release = !words.isEmpty() && releases.contains(words.get(0))
-                ? words.remove(0)
-                : releases.get(releases.size() - 1);
+        List<String> words = List.of(arguments).subList(1, arguments.length);
         for (String word : words) {
             if (ROWS.stream().noneMatch(row -> row.name().startsWith(word))) {
-                System.err.println("compare: unexpected argument '" + word + "'\n" + usage(releases));
+                System.err.println("compare: unexpected argument '" + word + "'\n" + usage());
                 System.exit(2);
             }
         }
         compare(
-                release,
+                new RevtreeJar("other", Path.of(arguments[0]).toAbsolutePath()),
                 ROWS.stream()
                         .filter(row -> words.isEmpty() || words.stream().anyMatch(row.name()::startsWith))
                         .toList());
     }
 
-    private static String usage(List<String> releases) {
-        return "usage: compare [" + String.join(" | ", releases) + "] [OPERATION...]\n\n"
-                + "The default is the last release, and all operations. The beginning of a name, such as http, selects several.\n"
+    private static String usage() {
+        return "usage: compare JAR [OPERATION...]\n\n"
+                + "JAR is the revtree.jar of another build. The default is all operations. The beginning of a name, such as http, selects several.\n"
                 + ROWS.stream().map(row -> "\n  " + row.title()).collect(Collectors.joining());
     }
 
-    private static void compare(String release, List<Row> rows) throws IOException, InterruptedException {
-        try (Testbed jars = new Testbed();
-                ComparedVersion own = new ComparedVersion(RevtreeJar.ofThisBuild());
-                ComparedVersion other = new ComparedVersion(RevtreeJar.ofRelease(release, jars.file("revtree.jar")))) {
-            RatioTable.printHead("this build", release);
+    private static void compare(RevtreeJar jar, List<Row> rows) throws IOException, InterruptedException {
+        try (ComparedVersion own = new ComparedVersion(RevtreeJar.ofThisBuild());
+                ComparedVersion other = new ComparedVersion(jar)) {
+            RatioTable.printHead("this build", jar.name());
             for (Row row : rows) {
                 RatioTable.measure(
                         row.title(),

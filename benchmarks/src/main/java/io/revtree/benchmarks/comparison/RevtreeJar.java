@@ -3,75 +3,19 @@ package io.revtree.benchmarks.comparison;
 import io.revtree.benchmarks.CommandStarts;
 import java.io.File;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** One version of Revtree, as a jar with the library, the command line and all that they need. */
 record RevtreeJar(String name, Path file) {
 
     private static final Path CHECKOUT = CommandStarts.own();
 
-    /** The folders of the releases whose classes are kept, and of those that {@code benchmarks/compare} builds. */
-    private static final List<Path> RELEASES =
-            List.of(CHECKOUT.resolve("integration-tests/releases"), CHECKOUT.resolve("benchmarks/target/releases"));
-
-    private static final Pattern OWN_ENTRY =
-            Pattern.compile("/(io/revtree/|revtree/|META-INF/services/io\\.revtree\\.).*");
-
     static RevtreeJar ofThisBuild() {
         return new RevtreeJar("this build", CHECKOUT.resolve("config-cli/target/revtree.jar"));
-    }
-
-    /** Returns the jars with the classes of releases, by rising version. */
-    static NavigableMap<String, Path> releases() throws IOException {
-        NavigableMap<String, Path> jars = new TreeMap<>(Comparator.comparing(ModuleDescriptor.Version::parse));
-        for (Path releases : RELEASES) {
-            try (Stream<Path> folders = Files.list(releases)) {
-                folders.filter(folder -> Files.exists(folder.resolve("revtree.jar")))
-                        .forEach(folder -> jars.put(folder.getFileName().toString(), folder.resolve("revtree.jar")));
-            }
-        }
-        return jars;
-    }
-
-    /** Writes a jar with the classes of a release, the third-party libraries of this build, and no class of this build. */
-    static RevtreeJar ofRelease(String release, Path file) throws IOException {
-        Files.copy(ofThisBuild().file(), file);
-        try (FileSystem jar = FileSystems.newFileSystem(file);
-                FileSystem released = FileSystems.newFileSystem(
-                        Objects.requireNonNull(releases().get(release)))) {
-            for (Path entry : entries(jar)) {
-                if (OWN_ENTRY.matcher(entry.toString()).matches()) {
-                    Files.delete(entry);
-                }
-            }
-            for (Path entry : entries(released)) {
-                Path copy = jar.getPath(entry.toString());
-                Files.createDirectories(copy.getParent());
-                Files.copy(entry, copy, StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
-        return new RevtreeJar(release, file);
-    }
-
-    private static List<Path> entries(FileSystem jar) throws IOException {
-        try (Stream<Path> entries = Files.walk(jar.getPath("/"))) {
-            return entries.filter(Files::isRegularFile).toList();
-        }
     }
 
     /** Starts a JVM with this version of the library, for the {@link LibraryWorkloads}. */
