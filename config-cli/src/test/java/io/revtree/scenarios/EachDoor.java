@@ -2,10 +2,9 @@ package io.revtree.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Rounds;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -15,6 +14,8 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /** Makes one test of a {@link Scenario} for each door, and passes the {@link Door.Kind} to the methods that prepare it. */
 final class EachDoor implements TestTemplateInvocationContextProvider {
+
+    private static final List<Door.Kind> SHELLS = List.of(Door.Kind.STORE_SHELL, Door.Kind.SERVER_SHELL);
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -27,34 +28,30 @@ final class EachDoor implements TestTemplateInvocationContextProvider {
         assertThat(scenario.because().isEmpty())
                 .as("notAt and because go together")
                 .isEqualTo(scenario.notAt().length == 0);
-        return doors(scenario, context.getRequiredTestMethod().getName()).map(door -> new AtDoor(scenario, door));
+        List<Door.Kind> able = Stream.of(Door.Kind.values())
+                .filter(door -> !List.of(scenario.notAt()).contains(door))
+                .toList();
+        return chosen(able, context.getRequiredTestMethod().getName()).stream().map(AtDoor::new);
     }
 
-    /** The doors that cannot run a scenario are reported as skipped, unless only one door runs it. */
-    private static Stream<Door.Kind> doors(Scenario scenario, String name) {
-        Stream<Door.Kind> all = Stream.of(Door.Kind.values());
-        return isOne()
-                ? chosen(
-                        all.filter(door -> !List.of(scenario.notAt()).contains(door))
-                                .toList(),
-                        name)
-                        .stream()
-                : all;
-    }
-
-    /** With {@code revtree.doors=one}, the name of a scenario picks its door, so that the scenarios of a topic spread over the doors. */
+    /**
+     * Returns the doors for a case. Below the full tier, its name picks one of the two shells, which {@link ShellParityTest} compares with each
+     * other, and in the quick tier one of all doors.
+     */
     static List<Door.Kind> chosen(List<Door.Kind> able, String name) {
-        return isOne()
-                ? List.of(able.get(Math.floorMod(name.hashCode() + Long.getLong("revtree.seed", 1), able.size())))
-                : able;
+        long pick = name.hashCode() + Long.getLong("revtree.seed", 1);
+        if (Rounds.areFewest()) {
+            return List.of(able.get(Math.floorMod(pick, able.size())));
+        }
+        if (Rounds.areFull() || !able.containsAll(SHELLS)) {
+            return able;
+        }
+        return able.stream()
+                .filter(door -> door != SHELLS.get(Math.floorMod(pick, SHELLS.size())))
+                .toList();
     }
 
-    private static boolean isOne() {
-        return "one".equals(System.getProperty("revtree.doors"));
-    }
-
-    private record AtDoor(Scenario scenario, Door.Kind door)
-            implements TestTemplateInvocationContext, ExecutionCondition, ParameterResolver {
+    private record AtDoor(Door.Kind door) implements TestTemplateInvocationContext, ParameterResolver {
 
         @Override
         public String getDisplayName(int index) {
@@ -64,13 +61,6 @@ final class EachDoor implements TestTemplateInvocationContextProvider {
         @Override
         public List<Extension> getAdditionalExtensions() {
             return List.of(this);
-        }
-
-        @Override
-        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return List.of(scenario.notAt()).contains(door)
-                    ? ConditionEvaluationResult.disabled("not at this door: " + scenario.because())
-                    : ConditionEvaluationResult.enabled(null);
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.revtree.service.client;
 
 import static io.revtree.service.client.ServedSite.COMMIT;
 import static io.revtree.service.client.ServedSite.DRY_RUN;
-import static io.revtree.service.client.ServedSite.assigning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
@@ -18,13 +17,11 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.Value;
 import io.revtree.ChangeId;
-import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.ConflictValues;
 import io.revtree.LogQuery;
-import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.PageRequest;
 import io.revtree.RuleViolationException;
@@ -32,7 +29,6 @@ import io.revtree.UnexpectedChangeException;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
-import io.revtree.service.Proposals;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
@@ -41,33 +37,25 @@ import io.revtree.service.request.Condition;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
-import io.revtree.service.request.RefCondition;
-import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.root.RootService;
-import io.revtree.status.Deadline;
 import java.lang.reflect.RecordComponent;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The client gives the answers and throws the exceptions of the service behind it. */
+/** The client carries odd values, paths and schemas as the service behind it has them. {@code ShellParityTest} compares the commands. */
 class SameAnswersTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
@@ -241,50 +229,9 @@ class SameAnswersTest {
     }
 
     @Test
-    void proposalsAreTheSameAtEachStep() {
-        site.root.branch("lab", "main");
-        site.local
-                .head("lab")
-                .write(
-                        Write.Edits.of(new Edit.Put(
-                                "/single",
-                                oddItem(site.local.head(null).place("/single").type(), "a", 1, new Random(1)),
-                                true)),
-                        ServedSite.COMMIT);
-        String words = "+ &=?#\"ü😀";
-        Proposals remote = site.remote.proposals();
-        assertThat(remote.propose("lab", null, words, new Deadline(Duration.ofSeconds(90), null)))
-                .isEqualTo(site.local.proposals().list(false).get(0));
-        assertSame("twice", service -> service.proposals().propose("lab", "main", "again", null));
-        site.root.branch("twin", "lab");
-        long id = remote.propose("twin", "main", "again", null).id();
-        ChangeId change = Objects.requireNonNull(remote.review(id, 0).change().changeId());
-        ChangeId other = ChangeId.parse("0".repeat(64));
-        Runnable compare = () -> {
-            assertSame("open", service -> service.proposals().list(false));
-            assertSame("all", service -> service.proposals().list(true));
-            assertSame("status", service -> service.proposals().list(true, "/single", true));
-            for (int changesMax : List.of(0, 1, 1_000)) {
-                LongStream.rangeClosed(1, 3)
-                        .forEach(each ->
-                                assertSame(each, service -> service.proposals().review(each, changesMax)));
-            }
-            assertSame("own", service -> service.proposals().approve(id, change, 1));
-            assertSame("other", service -> service.proposals().land(id, other, 1));
-        };
-
-        compare.run();
-        assertThat(remote.reject(1, words).reason()).isEqualTo(words);
-        new RootService(site.root, false).as("ben").proposals().approve(id, change, 0);
-        assertThat(remote.land(id, change, 1).commit())
-                .isEqualTo(site.root.head().commit());
-        compare.run();
-    }
-
-    @Test
     @Tag("ci")
     void randomWritesOfOddValuesMakeTheSameChanges() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + Long.getLong("revtree.client.writes", 150); seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 150; seed++) {
             long own = seed;
             Function<TreeService, Outcome> preview = service -> {
                 TreeHead head = service.head(null);
@@ -354,22 +301,6 @@ class SameAnswersTest {
     }
 
     @Test
-    @Tag("ci")
-    void longAnswersArriveWhole() {
-        site.add(IntStream.range(0, 1_300).mapToObj(i -> i + "x".repeat(400)).toArray(String[]::new));
-
-        assertSame("keys", service -> service.at(null).keys("/items"));
-        assertSame(
-                "page",
-                service -> service.at(null)
-                        .keys("/items", PageRequest.after("1", 50).beginningWith("2")));
-        assertSame("list", service -> service.at(null).list("/items", -1));
-        assertSame("diff", service -> service.diff(new DiffRequest("main~1", null, null, false)));
-        assertSame("commit", service -> service.changes(service.at(null).commit(), Integer.MAX_VALUE));
-        assertSame("dry run", service -> service.head(null).write(new Write.Revert("main"), DRY_RUN));
-    }
-
-    @Test
     void eachValueHasTheSchemaOfItsOwnState() {
         site.add("a");
         site.assign("main", "/items/a", "text=old");
@@ -404,53 +335,5 @@ class SameAnswersTest {
 
         assertThat(same("merge", service -> service.head(null).write(new Write.Merge("lab"), DRY_RUN)))
                 .contains("\"owner\"", "\"note\"");
-    }
-
-    @Test
-    void refusalsAndDecisionsAreTheSame() {
-        site.add("a");
-        site.assign("main", "/items/a", "n=1");
-        Write forbidden = Write.Edits.of(new Edit.Add("/items", ServedSite.item(site.local, "forbidden"), false));
-        WriteOptions expecting = new WriteOptions(null, false, ChangeId.parse("0".repeat(64)), Choices.NONE, 0, null);
-        Write stale = new Write.Edits(((Write.Edits) assigning("/items/a", "n=2")).edits(), List.of(), "main~1");
-        Choices decided = new Choices(
-                List.of(), List.of(new Choices.Decision("/items/a", "n", MergeChoice.THEIRS)), "main", true);
-
-        assertThat(same("check", service -> service.head(null).write(forbidden, COMMIT)))
-                .contains("RuleViolation");
-        assertThat(same("dry run", service -> service.head(null).write(forbidden, DRY_RUN)))
-                .contains("another id");
-        assertThat(same("expect", service -> service.head(null).write(assigning("/items/a", "n=2"), expecting)))
-                .contains("UnexpectedChange");
-        assertThat(same(
-                        "decided",
-                        service -> service.head(null)
-                                .write(stale, new WriteOptions("m", true, null, decided, 1, "/items/a"))))
-                .endsWith("\"2\"}, null, null, [], [], null, null, []]");
-        assertThat(same("malformed", service -> service.head(null).write(assigning("/items/a", "n"), COMMIT)))
-                .contains("RequestException");
-        assertThat(same("branch", service -> service.head("none").commit())).contains("RevisionNotFound");
-    }
-
-    @Test
-    void tagsAndBranchesAreTheSame() {
-        site.add("a");
-        Commit first = site.remote.setRef(RefKind.TAG, "release/1", "main~1", RefCondition.NONE);
-        Commit lab = site.remote.setRef(RefKind.BRANCH, "lab", null, new RefCondition(true, null));
-        site.remote.deleteRef(
-                RefKind.BRANCH, "lab", new RefCondition(false, List.of(lab.id().toString())));
-
-        assertThat(site.root.tags()).containsEntry("release/1", first);
-        assertThat(same("deleted", TreeService::deletedBranches)).contains("lab");
-        assertThat(same("landed", service -> service.landed(lab.transactionId())))
-                .isEqualTo("true");
-        assertSame("tags", service -> service.refs(RefKind.TAG));
-        assertSame("first", service -> service.changes(first, 1));
-        assertThat(same(
-                        "exists",
-                        service -> service.setRef(RefKind.TAG, "release/1", null, new RefCondition(true, null))))
-                .contains("exists already");
-        assertThat(same("name", service -> service.setRef(RefKind.TAG, "", null, RefCondition.NONE)))
-                .contains("InvalidName");
     }
 }
