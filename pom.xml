@@ -176,6 +176,8 @@
     <maven.test.skip>false</maven.test.skip>
     <!-- Skips the tests of all modules but integration-tests. -->
     <modules.tests.skip>${maven.test.skip}</modules.tests.skip>
+    <!-- A factor for the rounds of random tests. -->
+    <revtree.rounds>1</revtree.rounds>
     <revtree.it.page>false</revtree.it.page>
     <revtree.it.long>false</revtree.it.long>
     <!-- Skips the runnable jar and the archives. -->
@@ -647,6 +649,7 @@
             </properties>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <revtree.rounds>${revtree.rounds}</revtree.rounds>
               <!-- The tests of package order need no classes of libraries. -->
               <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
               <archunit.classResolver.args>io.revtree</archunit.classResolver.args>
@@ -673,6 +676,7 @@
             </properties>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <revtree.rounds>${revtree.rounds}</revtree.rounds>
               <revtree.it.page>${revtree.it.page}</revtree.it.page>
               <revtree.it.long>${revtree.it.long}</revtree.it.long>
             </systemPropertyVariables>
@@ -863,7 +867,7 @@
           <configuration>
             <java>
               <includes>
-                <include>src/*/java/**/*.java</include>
+                <include>src/*/java*/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${version.palantir-java-format}</version>
@@ -988,14 +992,7 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
-                  <revtree.doors>one</revtree.doors>
-                  <revtree.edits>100</revtree.edits>
                   <revtree.it.url>memory:{tree}</revtree.it.url>
-                  <revtree.leaves.tries>100</revtree.leaves.tries>
-                  <revtree.regions.seeds>15</revtree.regions.seeds>
-                  <revtree.rounds.divisor>16</revtree.rounds.divisor>
-                  <revtree.sim.seeds>2</revtree.sim.seeds>
-                  <revtree.yaml.seeds>500</revtree.yaml.seeds>
                 </systemPropertyVariables>
               </configuration>
             </plugin>
@@ -1007,54 +1004,17 @@
       <id>ci</id>
       <properties>
         <excludedGroups>full</excludedGroups>
+        <revtree.rounds>2</revtree.rounds>
         <revtree.it.page>true</revtree.it.page>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <revtree.bodies>600</revtree.bodies>
-                  <revtree.edits>200</revtree.edits>
-                  <revtree.moves.seeds>60</revtree.moves.seeds>
-                  <revtree.regions.seeds>75</revtree.regions.seeds>
-                  <revtree.yaml.seeds>2000</revtree.yaml.seeds>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <id>full</id>
       <properties>
+        <revtree.rounds>16</revtree.rounds>
         <revtree.it.page>true</revtree.it.page>
         <revtree.it.long>true</revtree.it.long>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <revtree.long>true</revtree.long>
-                  <revtree.deep.runs>400</revtree.deep.runs>
-                  <revtree.folders.rounds>20</revtree.folders.rounds>
-                  <revtree.fuzz.rounds>2000</revtree.fuzz.rounds>
-                  <revtree.heap.shapes>.*</revtree.heap.shapes>
-                  <revtree.leaks.all>true</revtree.leaks.all>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <!--

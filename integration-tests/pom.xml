@@ -275,7 +275,8 @@
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>cassandra</revtree.it.topology>
-                <revtree.prune.rounds>3</revtree.prune.rounds>
+                <!-- Each prune takes seconds here. -->
+                <revtree.rounds>2</revtree.rounds>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -492,6 +493,7 @@
         </property>
       </activation>
       <properties>
+        <revtree.rounds>16</revtree.rounds>
         <suites.own>**/*IT.java</suites.own>
         <suites.skip>${maven.test.skip}</suites.skip>
         <suites.short>${suites.all}</suites.short>

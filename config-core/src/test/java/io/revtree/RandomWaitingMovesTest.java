@@ -24,18 +24,16 @@ class RandomWaitingMovesTest {
     @Test
     void noNodeIsDoubledOrLost() {
         long first = Long.getLong("revtree.seed", 1);
-        LongStream.range(first, first + Integer.getInteger("revtree.moves.seeds", 150))
-                .forEach(seed -> {
-                    Voltha.Builder start = Voltha.newBuilder();
-                    VENDORS.forEach(
-                            name -> start.addAdaptersBuilder().setId(name).setVendor(name));
-                    try (KvStore store = KvStores.open("memory:");
-                            ConfigRoot root = ConfigRoot.builder(store)
-                                    .spanSizes(new SpanSizes(2, 2))
-                                    .create(start.build())) {
-                        run(root, seed);
-                    }
-                });
+        LongStream.range(first, first + Rounds.of(240)).forEach(seed -> {
+            Voltha.Builder start = Voltha.newBuilder();
+            VENDORS.forEach(name -> start.addAdaptersBuilder().setId(name).setVendor(name));
+            try (KvStore store = KvStores.open("memory:");
+                    ConfigRoot root = ConfigRoot.builder(store)
+                            .spanSizes(new SpanSizes(2, 2))
+                            .create(start.build())) {
+                run(root, seed);
+            }
+        });
     }
 
     private static void run(ConfigRoot root, long seed) {

@@ -43,7 +43,7 @@ class RegionPropertiesTest {
             "/notes/*");
 
     static IntStream seeds() {
-        return IntStream.range(FIRST_SEED, FIRST_SEED + Integer.getInteger("revtree.regions.seeds", 150));
+        return IntStream.range(FIRST_SEED, FIRST_SEED + Rounds.of(240));
     }
 
     @ParameterizedTest

@@ -1,15 +1,28 @@
 package io.revtree;
 
-/** Number of rounds of a random test: all with {@code -Drevtree.long=true}, a sixteenth in the quick tier, and otherwise an eighth. */
+/**
+ * The effort of random tests. The property {@code revtree.rounds} is a factor for their rounds: 1 by default, 2 in the tier {@code ci}, and
+ * 16 in the tier {@code full}. Modules without this class multiply by the property themselves.
+ */
 public final class Rounds {
 
-    private static final boolean LONG = Boolean.getBoolean("revtree.long") || Boolean.getBoolean("revtree.it.long");
-    private static final int DIVISOR = LONG ? 1 : Integer.getInteger("revtree.rounds.divisor", 8);
+    private static final int FULL = 16;
+    private static final int FACTOR = Integer.getInteger("revtree.rounds", 1);
 
     private Rounds() {}
 
-    /** Returns the rounds of this run, given those of a long run. */
-    public static int of(int all) {
-        return (all + DIVISOR - 1) / DIVISOR;
+    /** Returns the rounds of this run, given those of the full tier. */
+    public static int of(int full) {
+        return Math.ceilDiv(full * FACTOR, FULL);
+    }
+
+    /** Returns whether this run has the fewest rounds. */
+    public static boolean areFewest() {
+        return FACTOR == 1;
+    }
+
+    /** Returns whether this run has at least the rounds of the full tier. */
+    public static boolean areFull() {
+        return FACTOR >= FULL;
     }
 }

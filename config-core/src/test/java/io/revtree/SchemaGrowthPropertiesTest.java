@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class SchemaGrowthPropertiesTest {
 
-    private static final int RUNS = Integer.getInteger("revtree.growth.runs", Rounds.of(150));
+    private static final int RUNS = Rounds.of(150);
     private static final int EDITS = 14;
     private static final String NODE = "/its/a";
 

@@ -3,6 +3,7 @@ package io.revtree.cli;
 import static io.revtree.cli.FolderShell.parsed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ class FolderPropertyTest {
 
     static LongStream seeds() {
         long first = Long.getLong("revtree.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("revtree.rounds", 3));
+        return LongStream.range(first, first + Rounds.of(16));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.revtree.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ class FolderRoundTripTest {
                         "--schema",
                         revtree.file("odd.proto", PROTO).toString())
                 .commit();
-        for (int round = 0; round < Integer.getInteger("revtree.folders.rounds", 3); round++) {
+        for (int round = 0; round < Rounds.of(16); round++) {
             String config = folder.resolve("config" + round).toString();
             List<String> export = new ArrayList<>(List.of("export", "--dir", config));
             export.addAll(List.of("--format", random.nextBoolean() ? "yaml" : "json"));

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import io.revtree.Rounds;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
@@ -37,7 +38,7 @@ class PrintedPathsTest {
 
     @Test
     void everyPrintedPathNamesItsLeafAndNoOther() {
-        for (int seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("revtree.paths.rounds", 40); seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + Rounds.of(160); seed++) {
             Message node = codec.read(listener(new Random(seed)).toString(), type);
             String description = "seed " + seed;
             NodeValues.of(SCHEMA, node).forEachLeaf(leaf -> check(node, leaf, description + ": " + leaf.path()));

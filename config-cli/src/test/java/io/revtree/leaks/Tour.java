@@ -11,6 +11,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Keyring;
 import io.revtree.ProposedCommit;
 import io.revtree.Registration;
+import io.revtree.Rounds;
 import io.revtree.Violation;
 import io.revtree.Violations;
 import io.revtree.cli.CommandLineRun;
@@ -42,8 +43,8 @@ import java.util.stream.IntStream;
 /** The writes through every door of one tree in RocksDB, with each of their fates, and the collection of all that they leave behind. */
 final class Tour {
 
-    /** True if each door meets each fate, and the shell makes each slip: {@code -Drevtree.leaks.all}. */
-    private static final boolean IS_LONG = Boolean.getBoolean("revtree.leaks.all");
+    /** True if each door meets each fate, and the shell makes each slip. */
+    private static final boolean IS_LONG = Rounds.areFull();
 
     /** The number of devices that exist at the beginning: one for each door. */
     private static final int DEVICES = 60;

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
  */
 class DamageTest {
 
-    private static final int SAMPLES = Integer.getInteger("revtree.faults", Rounds.of(20));
+    private static final int SAMPLES = Rounds.of(20);
 
     private final long seed = Long.getLong("revtree.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);

@@ -42,13 +42,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Arbitrary bytes in place of stored ones. Every read ends, and at worst with the documented exception. The system
- * property {@code revtree.faults} sets the number of changes.
+ * Arbitrary bytes in place of stored ones. Every read ends, and at worst with the documented exception.
  */
 @Tag("ci")
 class HostileBytesTest {
 
-    private static final int FAULTS = Integer.getInteger("revtree.faults", Rounds.of(300));
+    private static final int FAULTS = Rounds.of(300);
 
     private final long seed = Long.getLong("revtree.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A program that commits, prunes, collects and tags is killed at a random moment, or during a step of one kind. The
- * system property {@code revtree.kills} sets the number of kills. Several trees are written in parallel, because most
+ * A program that commits, prunes, collects and tags is killed at a random moment, or during a step of one kind.
+ * Several trees are written in parallel, because most
  * of a process's short life is the start of its JVM.
  */
 @ParameterizedClass(name = "on {0}")
@@ -62,7 +62,7 @@ class KilledHousekeeperTest {
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void everythingAcknowledgedSurvivesAndTheTreeIsWhole() throws Exception {
         assumeThat(engine).as("an engine whose content survives its process").isNotEqualTo("memory");
-        int kills = Integer.getInteger("revtree.kills", engine.equals("rocksdb") ? KILLS_EMBEDDED : KILLS_ON_SERVERS);
+        int kills = engine.equals("rocksdb") ? KILLS_EMBEDDED : KILLS_ON_SERVERS;
         long seed = Long.getLong("revtree.seed", 1);
         List<Callable<AcknowledgedSteps>> trees = new ArrayList<>();
         for (int tree = 0; tree < TREES; tree++) {
@@ -81,26 +81,9 @@ class KilledHousekeeperTest {
         } finally {
             threads.shutdownNow();
         }
-        if (System.getProperty("revtree.kills") != null) {
-            System.out.println(kills + " kills on " + engine + ", seed " + seed + ": " + figures(all));
-        }
         assertThat(all)
                 .as("trees of seed %s", seed)
                 .allSatisfy(tree -> assertThat(tree.isEmpty()).isFalse());
-    }
-
-    private static String figures(List<AcknowledgedSteps> all) {
-        StringBuilder figures = new StringBuilder();
-        for (Step step : Step.values()) {
-            int count = all.stream().mapToInt(tree -> tree.count(step)).sum();
-            int within = all.stream().mapToInt(tree -> tree.killsWithin(step)).sum();
-            figures.append(figures.isEmpty() ? "" : ", ")
-                    .append(step)
-                    .append(' ')
-                    .append(count);
-            figures.append(within == 0 ? "" : " (" + within + " killed within)");
-        }
-        return figures.toString();
     }
 
     private AcknowledgedSteps killAndCheck(int kills, int firstAim, SplittableRandom random, String what)

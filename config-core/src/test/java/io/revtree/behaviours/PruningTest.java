@@ -47,7 +47,7 @@ class PruningTest extends TreeTestBase {
     private static final long PATIENCE_SECONDS = 60;
 
     /** On such an engine, each round waits for that difference. */
-    private static final int ROUNDS = Integer.getInteger("revtree.prune.rounds", Math.max(3, Rounds.of(20)));
+    private static final int ROUNDS = Math.max(3, Rounds.of(20));
 
     /** Large enough to be an object of its own. */
     private static Adapter large(String id, String version) {

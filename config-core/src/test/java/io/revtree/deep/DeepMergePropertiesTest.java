@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.MergeChoice;
+import io.revtree.Rounds;
 import io.revtree.Schema;
 import io.revtree.sample.Gateways.Gateway;
 import io.revtree.sample.Gateways.Listener;
@@ -22,11 +23,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random changes of a list, against a model in which each element has an identity that the merge does not see. Each edit writes a
- * value that nothing else has, so the test knows where it must land. {@code -Drevtree.deep.runs} sets the number of runs.
+ * value that nothing else has, so the test knows where it must land.
  */
 class DeepMergePropertiesTest {
 
-    private static final int RUNS = Integer.getInteger("revtree.deep.runs", 80);
+    private static final int RUNS = Rounds.of(400);
     private static final List<String> EDITED = List.of("prefix", "cluster", "retries", "timeout");
 
     enum Kind {

@@ -122,7 +122,7 @@ class ElementMergeTest {
 
     @Test
     void longListsMergeWhateverTheirOrder() {
-        int size = Integer.getInteger("revtree.deep.elements", 2_000);
+        int size = 2_000;
         List<Route> base =
                 IntStream.range(0, size).mapToObj(i -> Merging.route("r" + i)).toList();
         List<Route> edited = base.stream()

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LinearizabilityTest {
 
     private static final long FIRST_SEED = Long.getLong("revtree.seed", 1);
-    private static final int SEEDS = Integer.getInteger("revtree.histories", 1) * Rounds.of(10);
+    private static final int SEEDS = Rounds.of(10);
     private static final int REGISTERS = 3;
     private static final int THREADS = 4;
     private static final int OPERATIONS = 20;

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random writers in several threads and roots on a faulty store. The log must fit their journals, as {@link Checker}
- * checks, and listeners must receive all of it, as {@link ListenerLog} checks. The system property {@code
- * revtree.histories} sets the number of seeds of each kind, {@code revtree.seed} the first seed. A seed decides the
+ * checks, and listeners must receive all of it, as {@link ListenerLog} checks.
+ * A seed decides the
  * requests of the writers and the faults of the store, but not the scheduling of threads.
  */
 @ParameterizedClass(name = "on {0}")
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomHistoriesTest {
 
     private static final long FIRST_SEED = Long.getLong("revtree.seed", 1);
-    private static final int SEEDS = Integer.getInteger("revtree.histories", 1);
+    private static final int SEEDS = Rounds.of(4);
     private static final int ATTEMPTS = Math.max(100, Rounds.of(400));
     private static final Duration POLL = Duration.ofMillis(20);
 

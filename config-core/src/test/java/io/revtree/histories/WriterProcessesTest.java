@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WriterProcessesTest {
 
     private static final long SEED = Long.getLong("revtree.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("revtree.histories", 1);
+    private static final int ROUNDS = Rounds.of(1);
     private static final int PROCESSES = 4;
     private static final int THREADS = 2;
     private static final int ATTEMPTS = Math.max(30, Rounds.of(120));

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random runs of commits with deadlines against a model. The system property {@code revtree.sim.seeds} sets the number of seeds and
- * {@code revtree.sim.from} the first one. {@code revtree.sim.seed} runs a single seed and prints each store call.
+ * Random runs of commits with deadlines against a model.
+ * {@code revtree.sim.seed} runs a single seed and prints each store call.
  */
 class DeadlineSimulationTest {
 
     /** Enough to reach each situation several times. */
     private static final int SEEDS_LEAST = 40;
 
-    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(4 * SEEDS_LEAST));
-    private static final long FROM = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
+    private static final int SEEDS = Rounds.of(4 * SEEDS_LEAST);
+    private static final long FROM = Long.getLong("revtree.seed", 1);
 
     @Test
     void confirmedCommitsStayAndAllOthersAreTakenBackOnceWithoutLosingAChange() throws InterruptedException {

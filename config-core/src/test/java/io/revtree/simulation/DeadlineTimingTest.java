@@ -38,7 +38,7 @@ class DeadlineTimingTest {
 
     private static final String NODE = "/adapters/a";
 
-    private final Scheduler scheduler = new Scheduler(new Random(Long.getLong("revtree.sim.seed", 1)), 0.5);
+    private final Scheduler scheduler = new Scheduler(new Random(Long.getLong("revtree.seed", 1)), 0.5);
     private final KvStore shared = KvStores.open("memory:");
     private final List<Program> programs = new ArrayList<>();
     private boolean isBusy;

@@ -36,11 +36,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Processes contend for one branch in simulated time, so that waits can be asserted on any machine. A refused commit
- * fails the test. The system property {@code revtree.sim.seed} chooses another order of the threads.
+ * fails the test. The system property {@code revtree.seed} chooses another order of the threads.
  */
 class FairnessTest {
 
-    private static final long SEED = Long.getLong("revtree.sim.seed", 1);
+    private static final long SEED = Long.getLong("revtree.seed", 1);
     private static final Schema SCHEMA = Schema.of(Voltha.getDefaultInstance());
     private static final int ADAPTERS = 1_024;
     private static final String QUEUE = WriterQueueRef.name("main");

@@ -8,7 +8,6 @@ import io.revtree.Rounds;
 import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreMoment;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,18 +24,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random runs of the whole system on a store that fails in every way its contract permits. A seed decides everything in
- * a run. The system property {@code revtree.sim.seeds} sets the number of seeds and {@code revtree.sim.from} the first
- * one. {@code revtree.sim.seed} runs a single seed and prints each store call.
+ * a run. {@code revtree.sim.seed} runs a single seed and prints each store call.
  */
 class SimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", 1_000);
+    private static final int SEEDS = Rounds.of(640);
 
-    /** Time limit of the long test on a busy machine, unless the number of seeds is set. */
-    private static final Duration TIME_MAX =
-            System.getProperty("revtree.sim.seeds") == null ? Duration.ofSeconds(15) : Duration.ofDays(30);
-
-    private static final long FROM = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
+    private static final long FROM = Long.getLong("revtree.seed", 1);
     private static final @Nullable Long SEED = Long.getLong("revtree.sim.seed");
     private static final int RUNS_AT_ONCE = Math.min(4, Runtime.getRuntime().availableProcessors());
     private static final int TOLD_MAX = 5;
@@ -49,13 +43,9 @@ class SimulationTest {
             replay(SEED);
             return;
         }
-        long began = System.nanoTime();
-        AtomicLong tried = new AtomicLong();
         ExemptionTable exemptions = newTable();
-        SortedMap<Long, AssertionError> broken = run(SEEDS, TOLD_MAX, SimulatedStore::new, tried, TIME_MAX, exemptions);
+        SortedMap<Long, AssertionError> broken = run(SEEDS, TOLD_MAX, SimulatedStore::new, exemptions);
         exemptions.print();
-        System.out.printf(
-                "%d simulations from seed %d, %.1f s%n", tried.get(), FROM, (System.nanoTime() - began) / 1e9);
         if (!broken.isEmpty()) {
             AssertionError first = broken.values().iterator().next();
             throw new AssertionError(
@@ -83,15 +73,8 @@ class SimulationTest {
 
     /** Returns the failing seeds, up to a limit. */
     private static SortedMap<Long, AssertionError> run(
-            int seeds,
-            int brokenMax,
-            Simulation.Stores stores,
-            AtomicLong tried,
-            Duration timeMax,
-            ExemptionTable exemptions)
-            throws Exception {
+            int seeds, int brokenMax, Simulation.Stores stores, ExemptionTable exemptions) throws Exception {
         SortedMap<Long, AssertionError> broken = new ConcurrentSkipListMap<>();
-        long began = System.nanoTime();
         AtomicLong next = new AtomicLong(FROM);
         ExecutorService threads = Executors.newFixedThreadPool(RUNS_AT_ONCE);
         try {
@@ -99,10 +82,7 @@ class SimulationTest {
             for (int i = 0; i < RUNS_AT_ONCE; i++) {
                 running.add(threads.submit(() -> {
                     long seed = next.getAndIncrement();
-                    while (seed < FROM + seeds
-                            && broken.size() < brokenMax
-                            && System.nanoTime() - began < timeMax.toNanos()) {
-                        tried.incrementAndGet();
+                    while (seed < FROM + seeds && broken.size() < brokenMax) {
                         long current = seed;
                         try {
                             exemptions.run(current, () -> Simulation.run(current, new Trace(false), stores));
@@ -125,7 +105,7 @@ class SimulationTest {
 
     /** Returns the first failing seed that is found; empty if there is none. */
     private static SortedMap<Long, AssertionError> firstBroken(Simulation.Stores stores) throws Exception {
-        return run(FOUND_WITHIN, 1, stores, new AtomicLong(), Duration.ofDays(1), newTable());
+        return run(FOUND_WITHIN, 1, stores, newTable());
     }
 
     @Test

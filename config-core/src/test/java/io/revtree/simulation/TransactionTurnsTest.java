@@ -33,11 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Functions of transactions that keep losing get turns. Time is simulated, so that waits can be asserted on any machine. A call of the store
- * takes 2 ms. The system property {@code revtree.sim.seed} chooses another order of the threads.
+ * takes 2 ms. The system property {@code revtree.seed} chooses another order of the threads.
  */
 class TransactionTurnsTest {
 
-    private static final long SEED = Long.getLong("revtree.sim.seed", 1);
+    private static final long SEED = Long.getLong("revtree.seed", 1);
     private static final String HOT = "/logical_devices/hot";
     private static final String QUIET = "/logical_devices/quiet";
 

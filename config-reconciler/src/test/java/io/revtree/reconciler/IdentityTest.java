@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Rounds;
 import io.revtree.campus.Switch;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
@@ -160,7 +161,7 @@ class IdentityTest extends Campuses {
     @Tag("ci")
     void appliedIsTrueInRandomHistories() {
         long first = Long.getLong("revtree.seed", 1);
-        for (long seed = first; seed < first + Integer.getInteger("revtree.moves.seeds", 60); seed++) {
+        for (long seed = first; seed < first + Rounds.of(240); seed++) {
             try (ConfigRoot root = newRoot()) {
                 Run run = new Run(root, seed % 2 == 0 ? "1,50%" : "none");
                 Random random = new Random(seed);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.Rounds;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
@@ -34,7 +35,7 @@ class RandomMovesTest extends Campuses {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
     private static final String WIPED_BY_RETRY =
             "add e, begin e, end e, replace e b, begin e, fail e, begin b, end b, begin e";
-    private static final int SEEDS = Integer.getInteger("revtree.moves.seeds", 60);
+    private static final int SEEDS = Rounds.of(240);
 
     @Test
     void devicesEndEqualToTheTreeWhetherOrNotAMoveWipesThem() {

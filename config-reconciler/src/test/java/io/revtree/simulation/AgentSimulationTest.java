@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random runs with agents. The system property {@code revtree.sim.seeds} sets the number of seeds, and {@code revtree.sim.from} the first. */
+/** Random runs with agents. */
 class AgentSimulationTest {
 
     private static final ExemptionTable UNNAMED = new ExemptionTable("agents", AgentExemption.values());
@@ -23,8 +23,8 @@ class AgentSimulationTest {
     }
 
     static LongStream seeds() {
-        long from = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
-        return LongStream.range(from, from + Integer.getInteger("revtree.sim.seeds", Rounds.of(24)));
+        long from = Long.getLong("revtree.seed", 1);
+        return LongStream.range(from, from + Rounds.of(24));
     }
 
     @ParameterizedTest

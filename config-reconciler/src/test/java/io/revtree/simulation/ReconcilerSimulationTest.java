@@ -9,13 +9,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random runs of reconcilers against a model. The system property {@code revtree.sim.seeds} sets the number of seeds and {@code
- * revtree.sim.from} the first one. {@code revtree.sim.seed} runs a single seed and prints its whole trace.
+ * Random runs of reconcilers against a model. {@code revtree.sim.seed} runs a single seed and prints its whole trace.
  */
 class ReconcilerSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("revtree.sim.seeds", Rounds.of(46));
-    private static final long FROM = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
+    private static final int SEEDS = Rounds.of(46);
+    private static final long FROM = Long.getLong("revtree.seed", 1);
     private static final int LAST_LINES = 60;
 
     @Test

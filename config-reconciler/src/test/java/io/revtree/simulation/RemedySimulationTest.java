@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random runs with pasted remedies. The system property {@code revtree.sim.seeds} sets the number of seeds, and {@code revtree.sim.from} the first. */
+/** Random runs with pasted remedies. */
 class RemedySimulationTest {
 
     private static final Map<RemedySimulation.Count, Integer> COUNTS = new EnumMap<>(RemedySimulation.Count.class);
@@ -21,8 +21,8 @@ class RemedySimulationTest {
     }
 
     static LongStream seeds() {
-        long from = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
-        return LongStream.range(from, from + Integer.getInteger("revtree.sim.seeds", Rounds.of(24)));
+        long from = Long.getLong("revtree.seed", 1);
+        return LongStream.range(from, from + Rounds.of(24));
     }
 
     @ParameterizedTest

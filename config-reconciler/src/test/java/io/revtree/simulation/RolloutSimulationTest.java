@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random runs of roll-outs. The system property {@code revtree.sim.seeds} sets the number of seeds, and {@code revtree.sim.from} the first. */
+/** Random runs of roll-outs. */
 class RolloutSimulationTest {
 
     private static final ExemptionTable EXEMPTIONS = new ExemptionTable("roll-outs", RolloutExemption.values());
@@ -20,8 +20,8 @@ class RolloutSimulationTest {
     }
 
     static LongStream seeds() {
-        long from = Long.getLong("revtree.sim.from", Long.getLong("revtree.seed", 1));
-        return LongStream.range(from, from + Integer.getInteger("revtree.sim.seeds", Rounds.of(48)));
+        long from = Long.getLong("revtree.seed", 1);
+        return LongStream.range(from, from + Rounds.of(48));
     }
 
     @ParameterizedTest

@@ -36,11 +36,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A tree judges node by node, and only what has changed. Its verdict must be that of protovalidate on the whole message,
- * which a second tree without rules provides. {@code -Drevtree.edits=N} and {@code -Drevtree.seed=N} make other runs.
+ * which a second tree without rules provides.
  */
 class WholeMessageTest {
 
-    private static final int EDITS = Integer.getInteger("revtree.edits", 400);
+    private static final int EDITS = 100 * Integer.getInteger("revtree.rounds", 1);
     private static final long SEED = Long.getLong("revtree.seed", 1);
 
     private static final Message VALID = Samples.parse(Plant.getDefaultInstance(), """

@@ -37,7 +37,7 @@ class IntegrityModelTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
-    private static final int STEPS = Integer.getInteger("revtree.steps", 300);
+    private static final int STEPS = 300;
 
     static LongStream seeds() {
         return LongStream.range(FIRST_SEED, FIRST_SEED + 3);

@@ -37,10 +37,10 @@ class RandomSecretsTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
-    private static final boolean IS_LONG = Boolean.getBoolean("revtree.long");
+    private static final int ROUNDS = Integer.getInteger("revtree.rounds", 1);
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + (IS_LONG ? 100 : 2));
+        return LongStream.range(FIRST_SEED, FIRST_SEED + 2L * ROUNDS);
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class RandomSecretsTest {
                     .build()
                     .toByteArray();
             int stored = 0;
-            for (int seed = FIRST_SEED; seed < FIRST_SEED + (IS_LONG ? 5_000 : 60); seed++) {
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + 60 * ROUNDS; seed++) {
                 Random random = new Random(seed);
                 byte[] bytes = whole.clone();
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(128);

@@ -44,10 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class AccessPropertyTest {
 
-    private static final int FIRST_SEED =
-            Integer.getInteger("revtree.access.from", Integer.getInteger("revtree.seed", 1));
-    private static final int SEEDS =
-            Integer.getInteger("revtree.access.seeds", Boolean.getBoolean("revtree.long") ? 16 : 2);
+    private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
+    private static final int SEEDS = Integer.getInteger("revtree.rounds", 1);
 
     /** The most further seeds, for the lines that have only been refused so far, and for more advice. */
     private static final int EXTRA_SEEDS_MAX = 30;

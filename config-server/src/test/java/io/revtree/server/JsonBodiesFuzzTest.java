@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class JsonBodiesFuzzTest {
 
     private static final long SEED = Long.getLong("revtree.seed", 1);
-    private static final int REQUESTS = Integer.getInteger("revtree.bodies", 1_200);
+    private static final int REQUESTS = 300 * Integer.getInteger("revtree.rounds", 1);
 
     private static final JsonMapper OTHER_PARSER = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

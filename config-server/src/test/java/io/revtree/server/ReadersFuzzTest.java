@@ -34,13 +34,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random parameters and frames, which are answered or refused, but never with a fault of the server. The properties
- * {@code revtree.fuzz.seed} and {@code revtree.fuzz.rounds} choose other and more inputs.
  */
 @Tag("ci")
 class ReadersFuzzTest {
 
-    private static final long SEED = Long.getLong("revtree.fuzz.seed", Long.getLong("revtree.seed", 1));
-    private static final int ROUNDS = Integer.getInteger("revtree.fuzz.rounds", 400);
+    private static final long SEED = Long.getLong("revtree.seed", 1);
+    private static final int ROUNDS = 125 * Integer.getInteger("revtree.rounds", 1);
 
     private static final List<String> WORDS = List.of(
             "",

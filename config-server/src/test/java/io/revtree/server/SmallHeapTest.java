@@ -49,8 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A server in a JVM with 256 MiB that ends when its heap is full. {@code -Drevtree.heap.shapes=REGEX} chooses the kinds
- * of requests that are sent at the bound.
+ * A server in a JVM with 256 MiB that ends when its heap is full. Only the full tier sends all kinds of requests at the bound.
  */
 @Tag("ci")
 class SmallHeapTest {
@@ -76,7 +75,7 @@ class SmallHeapTest {
     }
 
     static Stream<Shape> shapes() {
-        String chosen = System.getProperty("revtree.heap.shapes", "zeros|gRPC: child messages with keys");
+        String chosen = Integer.getInteger("revtree.rounds", 1) >= 16 ? ".*" : "zeros|gRPC: child messages with keys";
         return DenseBodies.all().stream().filter(shape -> shape.name().matches(chosen));
     }
 

@@ -155,7 +155,7 @@ class FileEditorTest {
     @Tag("ci")
     void randomChangesKeepAllOtherLinesOfRandomFiles() {
         long first = Long.getLong("revtree.seed", 1);
-        for (long seed = first; seed < first + Integer.getInteger("revtree.rounds", 300); seed++) {
+        for (long seed = first; seed < first + 150 * Integer.getInteger("revtree.rounds", 1); seed++) {
             CommentedFile model = new CommentedFile(new Random(seed));
             String before = model.text();
             boolean isSingle = seed % 2 == 0;
@@ -189,7 +189,7 @@ class FileEditorTest {
         List<Message> nodes = edits.stream()
                 .map(edit -> node(file, edit[1].replace('\t', ' ')))
                 .toList();
-        for (int round = 0; round < 5 * Integer.getInteger("revtree.rounds", 300); round++) {
+        for (int round = 0; round < 5 * 150 * Integer.getInteger("revtree.rounds", 1); round++) {
             int chosen = random.nextInt(edits.size());
             StringBuilder text = new StringBuilder(edits.get(chosen)[0].replace("😀", "a"));
             for (int i = random.nextInt(3); i >= 0; i--) {

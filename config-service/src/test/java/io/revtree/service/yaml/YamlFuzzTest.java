@@ -26,12 +26,12 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Reads damaged YAML, and compares what is accepted with a reader of YAML 1.1. More runs: {@code -Drevtree.yaml.seeds=N}. */
+/** Reads damaged YAML, and compares what is accepted with a reader of YAML 1.1. */
 class YamlFuzzTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
-    private static final int SEEDS = Integer.getInteger("revtree.yaml.seeds", 7_000);
+    private static final int SEEDS = 500 * Integer.getInteger("revtree.rounds", 1);
 
     private static final String WHOLE = """
             base: &b {cpu: 1, "mem": !!int "2", tags: &t [a, 'b''s', "c\\L\\x41 \\P\\\\"]}

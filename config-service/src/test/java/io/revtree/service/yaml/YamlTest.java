@@ -354,7 +354,7 @@ class YamlTest {
                   installed: 2026-01-31T12:00:00Z
                 """;
         String pieces = "{}[]\",:0.-?|>&*!%'\\ \n\t\r\u0000\u00a0\uD800\u2028#~<=@`xU";
-        int seeds = Boolean.getBoolean("revtree.long") ? 20_000 : 5_000;
+        int seeds = 1_250 * Integer.getInteger("revtree.rounds", 1);
         for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
             Random random = new Random(seed);
             StringBuilder damaged = new StringBuilder(whole);

@@ -3,6 +3,7 @@ package io.revtree.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.revtree.Rounds;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import java.io.IOException;
@@ -22,10 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Projects of users, which have only the published artifacts. {@code -Drevtree.it.repository} names the folder that
- * {@code mvn deploy} has filled.
+ * {@code mvn deploy} or {@code install} has filled. Only the full tier builds all projects.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tag("full")
 class ConsumersIT {
 
     private static final Path PROJECTS = Path.of(System.getProperty("basedir", "."), "consumers");
@@ -49,6 +49,7 @@ class ConsumersIT {
     }
 
     @Test
+    @Tag("full")
     void nothingOfTheTestsIsPublished() throws IOException {
         try (Stream<Path> files = Files.walk(published())) {
             assertThat(files.filter(Files::isRegularFile)
@@ -63,6 +64,9 @@ class ConsumersIT {
         Path published = published();
         Path projects = copyProjects();
         List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-fae", "test"));
+        if (!Rounds.areFull()) {
+            command.addAll(List.of("-pl", "all,modules", "-am"));
+        }
         command.add("-Drevtree.repository=" + published);
         command.add("-Drevtree.version=" + version(published));
         for (Topology topology :

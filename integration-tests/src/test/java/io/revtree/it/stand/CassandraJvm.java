@@ -57,12 +57,9 @@ final class CassandraJvm {
         }
     }
 
-    /** Returns the JVM of the tests if Cassandra supports it, or another installed one. */
+    /** Returns an installed JVM that Cassandra supports. */
     private static Path java() throws MissingServerException, IOException {
         String home = Settings.of("java17");
-        if (home == null && Runtime.version().feature() == Integer.parseInt(FEATURE)) {
-            home = System.getProperty("java.home");
-        }
         @Nullable Path found = home == null ? null : Path.of(home);
         Path installed = Path.of("/usr/lib/jvm");
         if (found == null && Files.isDirectory(installed)) {
@@ -81,17 +78,12 @@ final class CassandraJvm {
 
     /** Returns the class path that Maven resolves. The first download takes a while. */
     private static synchronized String classPath() throws MissingServerException, IOException {
-        String version = Settings.of("cassandra.artifact", "");
-        Path file = CLASS_PATH.resolveSibling(CLASS_PATH.getFileName() + version);
-        if (!Files.exists(file)) {
+        if (!Files.exists(CLASS_PATH)) {
             // Other JVMs of this test run read the file as soon as it exists.
-            Path unfinished = file.resolveSibling(
-                    file.getFileName() + "." + ProcessHandle.current().pid());
+            Path unfinished = CLASS_PATH.resolveSibling(
+                    CLASS_PATH.getFileName() + "." + ProcessHandle.current().pid());
             List<String> command =
                     new ArrayList<>(List.of(Processes.onPath("mvn").toString(), "-q", "-B", "-f", POM.toString()));
-            if (!version.isEmpty()) {
-                command.add("-Dversion.cassandra=" + version);
-            }
             command.addAll(List.of("dependency:build-classpath", "-Dmdep.outputFile=" + unfinished.toAbsolutePath()));
             Path log = CLASS_PATH.resolveSibling("cassandra-maven.log");
             Process maven = new ProcessBuilder(command)
@@ -110,8 +102,8 @@ final class CassandraJvm {
             if (!Files.exists(unfinished)) {
                 throw new MissingServerException("Maven cannot get Cassandra's artifact: " + log + " says why");
             }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(unfinished, CLASS_PATH, StandardCopyOption.ATOMIC_MOVE);
         }
-        return Files.readString(file).strip();
+        return Files.readString(CLASS_PATH).strip();
     }
 }

@@ -34,16 +34,9 @@ enum Engine {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Returns the image for a topology: {@code revtree.it.LABEL.image}, or {@code revtree.it.ENGINE.image} with {@code
-     * .version}, or the official one.
-     */
+    /** Returns the image for a topology: {@code revtree.it.LABEL.image}, {@code revtree.it.ENGINE.image}, or the official one. */
     String image(Topology topology) {
-        String image = Settings.of(topology.label() + ".image", Settings.of(label() + ".image", repository));
-        // A colon before the last slash belongs to the port of a registry.
-        return image.indexOf(':', image.lastIndexOf('/') + 1) > 0
-                ? image
-                : image + ":" + Settings.of(label() + ".version", version);
+        return Settings.of(topology.label() + ".image", Settings.of(label() + ".image", repository + ":" + version));
     }
 
     /** Returns whether it must run in a container, as another user than root. A signal would reach only one of PostgreSQL's processes. */

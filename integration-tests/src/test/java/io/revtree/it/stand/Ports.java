@@ -7,14 +7,13 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Unused ports, each returned once. They are below the range that systems use for outgoing connections, so the port of
- * a stopped server stays free. {@code revtree.it.ports=FROM-TO} sets another range. JVMs that run side by side
+ * a stopped server stays free. JVMs that run side by side
  * share the range without overlap, so that none takes the port of a server that another one has stopped.
  */
 public final class Ports {
 
-    private static final String RANGE = Settings.of("ports", "20000-31999");
-    private static final int FIRST = Integer.parseInt(RANGE.substring(0, RANGE.indexOf('-')));
-    private static final int COUNT = Integer.parseInt(RANGE.substring(RANGE.indexOf('-') + 1)) - FIRST + 1;
+    private static final int FIRST = 20_000;
+    private static final int COUNT = 12_000;
 
     private static final int JVMS = Integer.getInteger("revtree.it.jvms", 1);
     private static final int JVM = Integer.parseInt(System.getProperty("revtree.it.jvm", "0"));
@@ -31,7 +30,7 @@ public final class Ports {
                 return port;
             }
         }
-        throw new IllegalStateException("none of the ports " + RANGE + " is free");
+        throw new IllegalStateException("none of the " + COUNT + " ports from " + FIRST + " is free");
     }
 
     private static boolean isFree(int port) {

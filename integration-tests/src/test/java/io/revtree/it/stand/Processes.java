@@ -33,7 +33,7 @@ final class Processes implements Machine {
             if (launch.engine() == Engine.CASSANDRA) {
                 command.addAll(CassandraJvm.command(launch));
             } else {
-                command.add(binary(launch.engine()).toString());
+                command.add(onPath(launch.engine().program()).toString());
                 command.addAll(launch.command());
             }
             for (Map.Entry<String, String> file : launch.files().entrySet()) {
@@ -46,18 +46,6 @@ final class Processes implements Machine {
             delete(Path.of(launch.home()));
             throw e;
         }
-    }
-
-    private static Path binary(Engine engine) throws MissingServerException {
-        Path given = Settings.binary(engine);
-        if (given != null) {
-            if (!Files.isExecutable(given)) {
-                throw new MissingServerException(
-                        "-Drevtree.it." + engine.label() + ".binary is " + given + ", which is not a program");
-            }
-            return given;
-        }
-        return onPath(engine.program());
     }
 
     static Path onPath(String program) throws MissingServerException {

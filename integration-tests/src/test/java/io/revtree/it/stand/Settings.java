@@ -1,6 +1,5 @@
 package io.revtree.it.stand;
 
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,11 +68,5 @@ final class Settings {
     /** URL of the user's own servers. */
     static @Nullable String url(Topology topology) {
         return of(topology.label() + ".url");
-    }
-
-    /** Program of an engine, if it is not the first one on the path. */
-    static @Nullable Path binary(Engine engine) {
-        String binary = of(engine.label() + ".binary");
-        return binary == null ? null : Path.of(binary);
     }
 }

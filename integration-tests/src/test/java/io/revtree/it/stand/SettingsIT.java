@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Properties;
@@ -125,12 +124,9 @@ class SettingsIT {
     }
 
     @Test
-    void theOfficialImageIsTheDefaultForNameAndVersion() {
+    void theOfficialImageIsTheDefault() {
         assertThat(Engine.CONSUL.image(Topology.CONSUL)).isEqualTo("hashicorp/consul:1.21");
-        set("consul.version", "1.20");
-        assertThat(Engine.CONSUL.image(Topology.CONSUL)).isEqualTo("hashicorp/consul:1.20");
-        set("consul.image", "registry.example:5000/consul");
-        assertThat(Engine.CONSUL.image(Topology.CONSUL)).isEqualTo("registry.example:5000/consul:1.20");
+
         set("consul.image", "registry.example:5000/consul:own");
         assertThat(Engine.CONSUL.image(Topology.CONSUL)).isEqualTo("registry.example:5000/consul:own");
     }
@@ -146,10 +142,6 @@ class SettingsIT {
     @Test
     void blankPropertiesAreIgnored() {
         set("only", " ");
-        set("redis.binary", "");
         assertThat(wanted()).isEqualTo(EnumSet.complementOf(SEVERAL_NODES));
-        assertThat(Settings.binary(Engine.REDIS)).isNull();
-        set("redis.binary", "/opt/redis/redis-server");
-        assertThat(Settings.binary(Engine.REDIS)).isEqualTo(Path.of("/opt/redis/redis-server"));
     }
 }

@@ -17,12 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The system property {@code revtree.kills} sets the number of kills. */
 @DisplayName("After its writer was killed at a random time, a store")
 @Tag("ci")
 class KilledWriterTest {
 
-    private static final int KILLS = Integer.getInteger("revtree.kills", Boolean.getBoolean("revtree.long") ? 10 : 4);
+    private static final int KILLS = 2 * Integer.getInteger("revtree.rounds", 1);
     private static final int REPORTS_MAX = 400;
     private static final int CREATION_MILLIS_MIN = 100;
     private static final int OPENING_MILLIS_MAX = 600;

@@ -173,7 +173,7 @@ class MergeBasesTest {
     @Test
     @Tag("ci")
     void aLongHistoryWithMergesIsWalkedWithOneCallForAHundredCommits() {
-        int count = Integer.getInteger("revtree.test.commits", 25_000);
+        int count = 25_000;
         Random random = new Random(1);
         CommitObject main = dag.create();
         CommitObject lab = main;

@@ -12,6 +12,7 @@ import io.revtree.FieldPath;
 import io.revtree.FieldValue;
 import io.revtree.LeafChange;
 import io.revtree.LeafChange.Kind;
+import io.revtree.Rounds;
 import io.revtree.Schema;
 import io.revtree.sample.Gateways.Listener;
 import io.revtree.sample.Gateways.Match;
@@ -32,7 +33,7 @@ class LeafDiffPropertiesTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
-    private static final int TRIES = Integer.getInteger("revtree.leaves.tries", 400);
+    private static final int TRIES = Rounds.of(1_600);
 
     @Test
     void theOldValueAndTheLeavesGiveTheNewValue() {

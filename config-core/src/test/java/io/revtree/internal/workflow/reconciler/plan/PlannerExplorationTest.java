@@ -73,7 +73,7 @@ class PlannerExplorationTest {
     private static void checkEveryHistory(int rings, int tolerance, boolean hasKinds) {
         List<Event> events = Stream.concat(EVENTS.stream(), hasKinds ? EVENTS_OF_KINDS.stream() : Stream.empty())
                 .toList();
-        int depth = Integer.getInteger("revtree.plan.depth", Rounds.of(16) > 1 ? 4 : 3);
+        int depth = Integer.getInteger("revtree.plan.depth", Rounds.areFull() ? 4 : 3);
         ExemptionTable exemptions = new ExemptionTable(
                 "the planner (" + depth + " events, rings " + rings + ", tolerance " + tolerance
                         + (hasKinds ? ", kinds)" : ")"),
@@ -95,7 +95,7 @@ class PlannerExplorationTest {
     void randomHistoriesKeepThePromises() {
         ExemptionTable exemptions = new ExemptionTable("the planner (random histories)", PlannerExemption.values());
         long first = Long.getLong("revtree.seed", 1);
-        for (long seed = first; seed < first + Integer.getInteger("revtree.plan.seeds", Rounds.of(200)); seed++) {
+        for (long seed = first; seed < first + Rounds.of(200); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int size = seed % 2 == 0 ? 100 : 8;
             ModelFleet fleet = new ModelFleet(
