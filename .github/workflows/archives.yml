@@ -20,6 +20,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: .ci/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - env:
           TAG: ${{ inputs.tag }}
         run: .ci/release "${TAG#v}" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"

@@ -21,6 +21,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: .ci/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - run: ./verify
   ci:
     uses: ./.github/workflows/debian.yml

@@ -16,7 +16,6 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # for .ci/build-release
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:
@@ -25,11 +24,16 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
+          init-shell: none
       - env:
           PART: ${{ inputs.part }}
         run: >-
           docker run --rm --init --privileged --shm-size 2g -v /var/lib/docker -e LANG=C.UTF-8
           -v "$JAVA_HOME:/opt/jdk:ro" -e JAVA_HOME=/opt/jdk -v "$(dirname "$(command -v node)")/..:/opt/node:ro" -v "$PWD:/revtree"
+          -v "$RUNNER_TEMP/bin/micromamba:/usr/local/bin/micromamba:ro"
           -e PATH=/opt/jdk/bin:/opt/node/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
           -e GIT_CONFIG_COUNT=1 -e GIT_CONFIG_KEY_0=safe.directory -e GIT_CONFIG_VALUE_0=/revtree
           debian:12 /revtree/.ci/run ${PART:+--full "$PART"}
@@ -37,4 +41,6 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: logs-${{ inputs.part || 'ci' }}
-          path: target/ci
+          path: |
+            target/ci
+            **/target/verify.log
