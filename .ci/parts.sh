@@ -1,18 +1,15 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
-ci_parts=(lint style tests integration)
+ci_parts=(style lint tests)
 full_parts=(modules planner planner_kinds servers versions cassandra faults trees publishing keycloak frr ansible jdk26 fuzz compare site release)
-container_parts=(tests integration modules servers versions cassandra faults trees publishing)
+container_parts=(tests modules servers versions cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
 verify() {
     local status=0
-    # The first caller builds the jars, and the others wait for it.
-    flock "$work/jars.lock" "$checkout/.ci/build-release" all "$work/jars"
     ln -sf "$PWD/target/verify.log" "$logs/$part.maven.log" # while it runs
-    REVTREE_SKIPS=.ci/skips ./verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
-        -Drevtree.it.jars="$work/jars" "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
+    REVTREE_SKIPS=.ci/skips ./verify "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
     cp --remove-destination target/verify.log "$logs/$part.maven.log"
     cp target/tests.txt "$logs/$part.tests.txt"
     return "$status"
@@ -42,24 +39,9 @@ clone_checkout() {
     git clone -q "file://$origin" "$1"
 }
 
-# take_classes FOLDER: gives a checkout the classes that the part lint has compiled from the same sources, if it has.
-# Maven must then go by the times of files alone, since it has no record of that compilation.
-take_classes() {
-    local folder
-    [[ -e $work/compiled ]] || return 0
-    touch "$work/$part.now"
-    while read -r folder; do
-        rm -rf "${1:?}/$folder"
-        (cd "$work/lint" && cp -r --parents "$folder" "$1")
-        find "$1/$folder" -exec touch -r "$work/$part.now" {} +
-    done <"$work/compiled"
-    MAVEN_OPTS+=' -Dmaven.compiler.useIncrementalCompilation=false'
-}
-
-# publish ARGUMENT...: publishes a clone into a folder, as a part of another build like a Git submodule.
+# publish: publishes a clone into a folder, as a part of another build like a Git submodule.
 publish() {
     clone_checkout "$work/other/revtree"
-    take_classes "$work/other/revtree"
     cat >"$work/other/pom.xml" <<'END'
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
@@ -77,64 +59,41 @@ publish() {
 END
     (cd "$work/other" && JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" \
         quietly deploy mvn -B -ntp -T1C deploy -DskipTests -Dmaven.install.skip \
-        -DaltDeploymentRepository="local::file://$work/repository" "$@")
+        -DaltDeploymentRepository="local::file://$work/repository")
 }
 
-# lint_java COMMAND...: runs Maven with Error Prone on the class path of its JVM. Otherwise each of fifty compilations loads and warms up
-# a copy of its own, which takes half as long again. Of all ways to pass an option, only _JAVA_OPTIONS overrides Maven's -classpath.
-lint_java() {
-    local versions home
-    mapfile -t versions < <(sed -nE 's:.*<(version\.(errorprone|nullaway|plugin\.dependency))>(.*)</.*:-D\1=\3:p' pom.xml)
-    quietly linters mvn -B -ntp -V -f .ci/linters.xml dependency:build-classpath -Dmdep.outputFile="$work/linters" "${versions[@]}" || return
-    home=$(sed -n 's/^Maven home: //p' "$logs/linters.maven.log")
-    _JAVA_OPTIONS="'-Djava.class.path=$(printf %s: "$home"/boot/*.jar)$(<"$work/linters")'" \
-        MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50" \
-        quietly lint "$@"
-}
-
-# The example service has a parent of its own, without these checks.
-checks=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
-
-# Compiles all files with the compiler's warnings and Error Prone, and lists the results for take_classes.
-part_lint() {
-    clone_checkout "$work/lint"
-    cd "$work/lint" || return
-    lint_java "${checks[@]}" -T1C test-compile
-    find . -regextype egrep -regex '.*/target/((test-)?classes|generated-(test-)?sources)' -prune >"$work/compiled"
-}
-
-# The checks that need no build. Their priority is low, since nothing waits for them and they have no timeouts.
+# The checks that need no build.
 part_style() {
     local status=0
-    clone_checkout "$work/style"
-    cd "$work/style" || return
-    renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
     .ci/check-python || status=1
-    shellcheck verify .ci/{run,*.sh,build-release,build-site,check-page,check-python,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+    shellcheck verify .ci/{run,*.sh,build-site,check-page,check-python,install-maven,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
         benchmarks/{run,compare,dogma,sizes,build.sh} dist/deploy/{backup,ready,revtree} integration-tests/images/get-jdk dist/ansible/inventory || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
-    if command -v actionlint >/dev/null; then
-        actionlint || status=1
-    else
-        echo "The workflows are not checked: actionlint is not installed."
-    fi
-    quietly format "${checks[@]}" spotless:check || status=1
+    actionlint || status=1
     return "$status"
 }
 
-part_tests() {
-    take_classes "$checkout"
-    verify -Pci -pl '!:integration-tests,!:archives' -Dpacking.skip -Djar.tests.skip
+# The modules find each other's jars in a repository of the checkout. Downloads still go to the usual one, the second of the two.
+built=(-Pci "-Dmaven.repo.local.head=$checkout/target/repository" -Daether.chainedLocalRepository.cacheTarget=1
+    "-Darchives.platforms=linux-$(uname -m)")
+
+# The only compilation: with the compiler's warnings, Error Prone and the check of the format. It packs the jars and an archive too.
+part_lint() {
+    rm -rf target/repository
+    quietly lint mvn -B -ntp --fail-at-end -T1C -Pchecks "${built[@]}" install -Dtest=NONE -Dit.test=NONE \
+        -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 }
 
-# The libraries are published for ConsumersIT. The build goes on in that clone, since the part above uses the checkout meanwhile.
-# Only this part packs the runnable jar, so it also tests that.
-part_integration() {
-    publish -pl '!:config-cli,!:archives' -Dmaven.javadoc.skip -Dcyclonedx.skip
-    cd "$work/other/revtree" || return
-    verify -Pci -pl integration-tests -am -Dmodules.tests.skip -Djar.tests.skip=false \
-        -Drevtree.it.repository="$work/repository" -Darchives.platforms="linux-$(uname -m)"
+# Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result at once.
+# shellcheck disable=SC2016  # the inner shell expands them
+part_tests() {
+    {
+        printf '%s\n' integration-tests config-cli config-server config-core
+        git ls-files '*/src/test/java/*' | sed 's:/src/test/.*::'
+    } | awk '!seen[$0]++' |
+        REVTREE_SKIPS=.ci/skips xargs -P 4 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
+            "${built[@]}" -Dpacking.skip -Denforcer.skip -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }
 
 part_modules() {
@@ -225,7 +184,7 @@ part_jdk26() {
     home=$(integration-tests/images/get-jdk 26)
     "$home/bin/java" -version
     JAVA_HOME=$home verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Dit.test=NONE \
-        -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
+        -Drevtree.rounds=4 -Dtest.jvm.brief=
 }
 
 # Jazzer fuzzes one target in each JVM, and picks its own seed.
@@ -243,11 +202,9 @@ part_fuzz() {
     return "$status"
 }
 
-# It fails if an operation fails, never because of a time: the table in its log is for people.
+# Compares the build with itself. It fails if an operation fails, never because of a time.
 part_compare() {
-    clone_checkout "$work/compare"
-    .ci/build-release all "$work/compare/benchmarks/target/releases" # the clone has no history
-    "$work/compare/benchmarks/compare"
+    benchmarks/compare config-cli/target/revtree.jar
 }
 
 part_site() {
