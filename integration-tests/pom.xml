@@ -333,7 +333,7 @@
             <configuration>
               <reportNameSuffix>postgres-pgbouncer</reportNameSuffix>
               <includes>
-                <include>${suites.engine}</include>
+                <include>${suites.short}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>postgres-pgbouncer</revtree.it.topology>

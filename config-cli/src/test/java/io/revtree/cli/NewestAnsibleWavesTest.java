@@ -1,8 +1,10 @@
 package io.revtree.cli;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** The same tests on the {@link NewestAnsible}. */
+@Tag("full")
 class NewestAnsibleWavesTest extends AnsibleWavesTest {
 
     @BeforeEach
