@@ -83,6 +83,8 @@ part_lint() {
     rm -rf target/repository
     quietly lint mvn -B -ntp --fail-at-end -T1C -Pchecks "${built[@]}" install -Dtest=NONE -Dit.test=NONE \
         -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+    # Maven installs hard links to the jars in target, which the builds of the part tests write again.
+    cp -r target/repository target/copy && rm -r target/repository && mv target/copy target/repository
 }
 
 # Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result at once.
@@ -92,7 +94,7 @@ part_tests() {
         printf '%s\n' integration-tests config-cli config-server config-core
         git ls-files '*/src/test/java/*' | sed 's:/src/test/.*::'
     } | awk '!seen[$0]++' |
-        REVTREE_SKIPS=.ci/skips xargs -P 4 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
+        REVTREE_SKIPS=.ci/skips xargs -P 3 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
             "${built[@]}" -Dpacking.skip -Denforcer.skip -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }
 
