@@ -88,6 +88,7 @@ class AnsibleHandlersTest extends AnsibleLab {
             restart | restart            | tasks: [include_role: {name: web}, {meta: end_play, when: r is not changed}]
             restart | restart test       | tasks: [debug: ], handlers: [{name: restart, raw: sh step other}]}, {hosts: all, tasks: [{WRITE, notify: restart}], handlers: [{RESTART}]}, {hosts: all, tasks: [raw: sh step test]
             """)
+    @Tag("full")
     void theNextCallRunsJustTheOwedHandlers(String failing, String steps, String play) throws Exception {
         file("site.yml", "[{hosts: all, " + play + "}]");
         callThatFailsAt(failing);
@@ -106,6 +107,7 @@ class AnsibleHandlersTest extends AnsibleLab {
             later   ; later         ; tasks: [{WRITE}, {raw: sh step seed, when: r is changed}]}, {hosts: localhost, tasks: [raw: sh step later]
             later   ; later         ; tasks: [{WRITE}, {debug: , register: r}, raw: sh step later, {raw: sh step seed, when: r is changed}]
             """)
+    @Tag("full")
     void anOwedHandlerSeesItsChangeAndAFinishedFollowUpIsNotRepeated(String failing, String steps, String play)
             throws Exception {
         theNextCallRunsJustTheOwedHandlers(failing, steps, play);
@@ -121,6 +123,7 @@ class AnsibleHandlersTest extends AnsibleLab {
             restart ; tasks: [{WRITE, loop: [a, b]}, {RESTART, loop: '{{ r.results }}', when: item is changed}]
             restart ; tasks: [{stat: path=done1, register: s}, {WRITE, when: not s.stat.exists}, {RESTART, when: r is changed}]
             """)
+    @Tag("full")
     void aSkippedFollowUpFailsTheCallUntilTheOperatorRetriesIt(String failing, String play) throws Exception {
         file("site.yml", "[{hosts: all, " + play + "}]");
         callThatFailsAt(failing);

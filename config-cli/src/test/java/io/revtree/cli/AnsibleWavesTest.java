@@ -116,6 +116,7 @@ class AnsibleWavesTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aHandlerThatTimesOutIsRunAgain() {
         cli.file("hang", "");
         String bad = commitBadValue();

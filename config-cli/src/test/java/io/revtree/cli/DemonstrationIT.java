@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class DemonstrationIT {
     }
 
     @Test
+    @Tag("full")
     void theDemonstrationSucceedsTwiceInTheSameFolder() throws Exception {
         ProgramRun second = run(List.of("demo", "here")).succeeds();
         assertThat(second.err()).doesNotContain("io.revtree");
@@ -52,6 +54,7 @@ class DemonstrationIT {
 
     @Test
     void theDemonstrationTellsItsStoryOnTwoScreens() {
+        assertThat(shown).contains("\n# All checks passed.");
         assertThat(shown.lines()).hasSizeLessThanOrEqualTo(60);
         assertThat(shown.lines().filter(line -> line.length() > 120)).hasSizeLessThanOrEqualTo(4);
         assertThat(shown)

@@ -44,7 +44,7 @@ class LargeTreeTest {
     Path folder;
 
     @Test
-    @Tag("ci")
+    @Tag("full")
     void aServerWith48MegabytesServes150000Nodes() throws Exception {
         serve(3_000, "-Xmx48m");
     }

@@ -138,6 +138,7 @@ class SmallHeapTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Plan", "Apply"})
+    @Tag("full")
     void foldersBelowTheBoundTakeTurnsAndOneAboveItIsRefused(String method) throws Exception {
         long perThousand = MessageCost.of(folder(1_000), 0, TreeProtos.ApplyRequest.getDescriptor(), TYPES::named);
         byte[] below = folder(950 * BOUND / perThousand);
@@ -164,6 +165,7 @@ class SmallHeapTest {
     }
 
     @Test
+    @Tag("full")
     void manyRequestsThatCanNeverFitAreRefused() throws Exception {
         List<Callable<String>> requests = new ArrayList<>();
         for (Shape shape : DenseBodies.all()) {
@@ -245,6 +247,7 @@ class SmallHeapTest {
     }
 
     @Test
+    @Tag("full")
     void threeThousandConnectionsThatAreUsedAgainFit() throws IOException {
         List<RawConnection> agents = new ArrayList<>();
         try {

@@ -17,10 +17,12 @@ import io.revtree.store.KvStores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Cassandra store, one node that fails")
+@Tag("full")
 class CassandraRestartIT {
 
     /** Reads must outlast the three minutes that the tests give a node to start. */

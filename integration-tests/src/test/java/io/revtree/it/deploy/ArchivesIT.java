@@ -112,6 +112,7 @@ class ArchivesIT {
     }
 
     @Test
+    @Tag("full")
     void theUnpackedArchiveRunsTheDemoAndServesTheWebInterface() throws Exception {
         runsTheDemoAndServesTheWebInterface(Installation.unpack(folder));
     }

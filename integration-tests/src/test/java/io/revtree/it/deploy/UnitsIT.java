@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -87,6 +88,7 @@ class UnitsIT {
     }
 
     @Test
+    @Tag("full")
     void theUnitsWorkTogetherOnPostgres() throws Exception {
         String url = Stand.shared(Topology.POSTGRES)
                 .url("t" + UUID.randomUUID().toString().replace("-", ""));

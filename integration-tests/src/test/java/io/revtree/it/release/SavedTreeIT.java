@@ -76,11 +76,11 @@ class SavedTreeIT {
     }
 
     private Stream<Arguments> treesOf(Predicate<Release> wanted) {
-        return onEachEngine(releases().stream().filter(wanted));
+        return onEachEngine(releases().stream().filter(wanted), engines());
     }
 
-    Stream<Arguments> onEachEngine(Stream<Release> releases) {
-        return releases.flatMap(release -> engines().stream()
+    static Stream<Arguments> onEachEngine(Stream<Release> releases, List<TreeBackup> engines) {
+        return releases.flatMap(release -> engines.stream()
                 .filter(engine -> release.isAtLeast(engine.firstRelease()))
                 .map(engine -> Arguments.of(release, engine)));
     }

@@ -2,6 +2,7 @@ package io.revtree.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigRoot;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.Arrays;
@@ -14,33 +15,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests the saved trees on the engines that need a server. A release has saved the same bytes on each engine, and {@link SavedTreeIT}
- * tests those of every release. So its tests run here only once for each layout of keys and tables.
- */
+/** Opens the saved tree of every release on every engine that needs a server. Each has the bytes that {@link SavedTreeIT} tests on RocksDB. */
 @DisplayName("Saved tree on a server")
 @Tag("ci")
-class SavedTreeOnServersIT extends SavedTreeIT {
+class SavedTreeOnServersIT {
 
-    @Override
-    List<TreeBackup> engines() {
+    static List<TreeBackup> engines() {
         return TreeBackup.all().stream()
                 .filter(engine -> !(engine instanceof RocksDbBackup))
                 .toList();
     }
 
-    /** Returns the last release of each layout. Release 0.2 changed the keys of Redis and Consul. */
-    @Override
-    List<Release> releases() {
-        return List.of(Release.of("0.1"), Release.latest());
+    static Stream<Arguments> trees() {
+        return SavedTreeIT.onEachEngine(Release.all().stream(), engines());
     }
 
-    Stream<Arguments> otherTrees() {
-        return onEachEngine(Release.all().stream().filter(release -> !releases().contains(release)));
-    }
-
-    @ParameterizedTest(name = "{0}, {1}: it has the refs and objects that RocksDB has")
-    @MethodSource("otherTrees")
+    @ParameterizedTest(name = "{0}, {1}: it has the refs and objects that RocksDB has, and takes a commit")
+    @MethodSource("trees")
     void aSavedTreeHasTheSameBytesOnEveryEngine(Release release, TreeBackup engine) {
         try (KvStore store = engine.open(release);
                 KvStore tested = new RocksDbBackup().open(release)) {
@@ -49,6 +40,13 @@ class SavedTreeOnServersIT extends SavedTreeIT {
             Map<BlobId, byte[]> expected = objects(tested);
             // Cassandra's dumps have one or two more.
             assertThat(expected.keySet()).isNotEmpty().allMatch(id -> Arrays.equals(objects.get(id), expected.get(id)));
+
+            try (ConfigRoot root =
+                    ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
+                assertThat(TreeRecord.history(root)).isEqualTo(release.readLines("history.txt"));
+                root.remove("/racks/r1");
+                assertThat(root.refresh().exists("/racks/r1")).isFalse();
+            }
         }
     }
 
