@@ -119,7 +119,6 @@
 
     <!-- Libraries of the tests. -->
     <version.archunit>1.5.1</version.archunit>
-    <version.asm>9.11.1</version.asm>
     <version.axe>4.14.1</version.axe>
     <version.assertj>3.27.7</version.assertj>
     <version.commonmark>0.33.0</version.commonmark>
@@ -583,11 +582,6 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${version.jmh}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${version.asm}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

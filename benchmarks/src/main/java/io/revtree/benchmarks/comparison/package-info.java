@@ -1,5 +1,5 @@
 /**
- * Comparisons with programs that need processes of their own: an earlier release, and Central Dogma. Each side of an operation is a
+ * Comparisons with programs that need processes of their own: another build, and Central Dogma. Each side of an operation is a
  * {@code Workload}, and {@code RatioTable} runs the two in turns. Start reading at {@code ReleaseComparison}.
  */
 @NullMarked
