@@ -94,7 +94,7 @@ part_tests() {
         printf '%s\n' integration-tests config-cli config-server config-core
         git ls-files '*/src/test/java/*' | sed 's:/src/test/.*::'
     } | awk '!seen[$0]++' |
-        REVTREE_SKIPS=.ci/skips xargs -P 3 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
+        REVTREE_SKIPS=.ci/skips xargs -P 2 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
             "${built[@]}" -Dpacking.skip -Denforcer.skip -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }
 

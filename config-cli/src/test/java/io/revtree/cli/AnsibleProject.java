@@ -20,10 +20,7 @@ final class AnsibleProject {
                 .isTrue();
         this.folder = folder;
         this.shell = new InferShell(folder);
-        Path launcher = file(
-                "home/bin/revtree",
-                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC %s \"$@\"\n"
-                        .formatted(System.getProperty("java.home"), Main.class.getName()));
+        Path launcher = file("home/bin/revtree", "#!/bin/sh\nexec " + ArchivedCommand.get() + " \"$@\"\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         Files.createSymbolicLink(
                 folder.resolve("home/share"), Path.of("../dist").toRealPath());
@@ -39,15 +36,22 @@ final class AnsibleProject {
                 folder,
                 List.of("bash", "-eo", "pipefail", "-c", script),
                 Map.of(
-                        "PATH", folder.resolve("home/bin") + ":" + System.getenv("PATH"),
-                        "CLASSPATH", System.getProperty("java.class.path"),
-                        "HOME", folder.toString(),
-                        "REVTREE_HOME", folder.resolve("home").toString(),
-                        "REVTREE_STORE", "rocksdb:" + shell.revtree.store(),
-                        "ANSIBLE_CONFIG", folder.resolve("ansible.cfg").toString(),
-                        "ANSIBLE_REMOTE_TEMP", folder.resolve("remote").toString(),
-                        "PYTHONDONTWRITEBYTECODE", "1",
-                        "LC_ALL", "C.UTF-8"));
+                        "PATH",
+                        folder.resolve("home/bin") + ":" + System.getenv("PATH"),
+                        "HOME",
+                        folder.toString(),
+                        "REVTREE_HOME",
+                        folder.resolve("home").toString(),
+                        "REVTREE_STORE",
+                        "rocksdb:" + shell.revtree.store(),
+                        "ANSIBLE_CONFIG",
+                        folder.resolve("ansible.cfg").toString(),
+                        "ANSIBLE_REMOTE_TEMP",
+                        folder.resolve("remote").toString(),
+                        "PYTHONDONTWRITEBYTECODE",
+                        "1",
+                        "LC_ALL",
+                        "C.UTF-8"));
     }
 
     /** Runs a script that must succeed. */
