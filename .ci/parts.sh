@@ -90,10 +90,7 @@ part_lint() {
 # Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result at once.
 # shellcheck disable=SC2016  # the inner shell expands them
 part_tests() {
-    {
-        printf '%s\n' integration-tests config-cli config-server config-core
-        git ls-files '*/src/test/java/*' | sed 's:/src/test/.*::'
-    } | awk '!seen[$0]++' |
+    printf '%s\n' integration-tests config-cli config-server config-core */src/test examples/*/src/test | sed 's:/src/test$::' | awk '!seen[$0]++' |
         REVTREE_SKIPS=.ci/skips xargs -P 2 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
             "${built[@]}" -Dpacking.skip -Denforcer.skip -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }
