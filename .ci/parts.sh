@@ -88,11 +88,13 @@ part_lint() {
 }
 
 # Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result at once.
+# Maven would take the other path of those jars for a change, and compile everything again.
 # shellcheck disable=SC2016  # the inner shell expands them
 part_tests() {
     printf '%s\n' integration-tests config-cli config-server config-core */src/test examples/*/src/test | sed 's:/src/test$::' | awk '!seen[$0]++' |
         REVTREE_SKIPS=.ci/skips xargs -P 2 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
-            "${built[@]}" -Dpacking.skip -Denforcer.skip -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
+            "${built[@]}" -Dpacking.skip -Denforcer.skip -Dmaven.compiler.useIncrementalCompilation=false \
+            -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }
 
 part_modules() {
