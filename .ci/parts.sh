@@ -87,8 +87,8 @@ part_lint() {
     cp -r target/repository target/copy && rm -r target/repository && mv target/copy target/repository
 }
 
-# Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result at once.
-# Maven would take the other path of those jars for a change, and compile everything again.
+# Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result in one piece.
+# Incremental compilation is off, because it takes the new paths of those jars for a change, and compiles everything again.
 # shellcheck disable=SC2016  # the inner shell expands them
 part_tests() {
     printf '%s\n' integration-tests config-cli config-server config-core */src/test examples/*/src/test | sed 's:/src/test$::' | awk '!seen[$0]++' |

@@ -5,7 +5,7 @@ public final class Launcher {
 
     private static final int JAVA_MIN = 25;
 
-    /** As in shells for a command that cannot be run. */
+    /** The exit code that shells give a command that cannot be run. */
     private static final int CANNOT_RUN = 127;
 
     private Launcher() {}

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@link ProductSimulation}, with the properties {@code revtree.sim.*} of the other simulations. */
 class ProductSimulationTest {
     private static final @Nullable Long ONLY = Long.getLong("revtree.sim.seed");
-    private static final int SEEDS = ONLY != null ? 1 : Rounds.of(80);
+    private static final int SEEDS = ONLY != null ? 1 : Rounds.of(Rounds.areFull() ? 240 : 80);
     private static final long FROM = ONLY != null ? ONLY : Long.getLong("revtree.seed", 1);
 
     @Test

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A program that commits, prunes, collects and tags is killed at a random moment, or during a step of one kind.
- * Several trees are written in parallel, because most
- * of a process's short life is the start of its JVM.
+ * Several trees are written in parallel, because most of a process's short life is the start of its JVM.
  */
 @ParameterizedClass(name = "on {0}")
 @MethodSource("io.revtree.behaviours.TestStore#engines")

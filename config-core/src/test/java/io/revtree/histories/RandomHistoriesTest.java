@@ -29,8 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Random writers in several threads and roots on a faulty store. The log must fit their journals, as {@link Checker}
  * checks, and listeners must receive all of it, as {@link ListenerLog} checks.
- * A seed decides the
- * requests of the writers and the faults of the store, but not the scheduling of threads.
+ * A seed decides the requests of the writers and the faults of the store, but not the scheduling of threads.
  */
 @ParameterizedClass(name = "on {0}")
 @MethodSource("io.revtree.behaviours.TestStore#engines")

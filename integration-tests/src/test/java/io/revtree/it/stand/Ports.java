@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Unused ports, each returned once. They are below the range that systems use for outgoing connections, so the port of
- * a stopped server stays free. JVMs that run side by side
- * share the range without overlap, so that none takes the port of a server that another one has stopped.
+ * a stopped server stays free. JVMs that run side by side share the range without overlap, so that none
+ * takes the port of a server that another one has stopped.
  */
 public final class Ports {
 
