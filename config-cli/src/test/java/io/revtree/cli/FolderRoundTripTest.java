@@ -122,7 +122,7 @@ class FolderRoundTripTest {
                         "--schema",
                         revtree.file("odd.proto", PROTO).toString())
                 .commit();
-        for (int round = 0; round < Rounds.of(16); round++) {
+        for (int round = 0; round < Rounds.of(20); round++) {
             String config = folder.resolve("config" + round).toString();
             List<String> export = new ArrayList<>(List.of("export", "--dir", config));
             export.addAll(List.of("--format", random.nextBoolean() ? "yaml" : "json"));

@@ -37,10 +37,10 @@ class RandomSecretsTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
-    private static final int ROUNDS = Integer.getInteger("revtree.rounds", 1);
+    private static final boolean IS_FULL = Integer.getInteger("revtree.rounds", 1) >= 16;
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + 2L * ROUNDS);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + (IS_FULL ? 100 : 2));
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class RandomSecretsTest {
                     .build()
                     .toByteArray();
             int stored = 0;
-            for (int seed = FIRST_SEED; seed < FIRST_SEED + 60 * ROUNDS; seed++) {
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + (IS_FULL ? 5_000 : 60); seed++) {
                 Random random = new Random(seed);
                 byte[] bytes = whole.clone();
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(128);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SteerPropertyTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
-    private static final int SEEDS = 6 * Integer.getInteger("revtree.rounds", 1);
+    private static final int SEEDS = 12 * Integer.getInteger("revtree.rounds", 1);
     private static final String MARKER = "covert";
     private static final String PUSH = "/v1/reconcilers/push";
     private static final int REFUSED_VLAN = 4010;
