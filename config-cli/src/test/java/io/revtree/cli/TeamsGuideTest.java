@@ -1,6 +1,7 @@
 package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,11 @@ class TeamsGuideTest {
             trap 'kill %3 %2 && wait %3 %2 || true; kill %1; wait' EXIT
             approve() { revtree approve $1 --expect "$(revtree proposals $1 | sed -n 's/^change //p')"; }
             await() { until eval "$1" >/dev/null 2>&1; do ((SECONDS < 280)); sleep 0.1; done; }
+            """;
+
+    /** The server and the reconcilers are processes. The short commands of the week run in this JVM. */
+    private static final String CLIENT = """
+            revtree() { env | grep ^REVTREE_ >variables; ./revtree "$@"; }
             """;
 
     @Test
@@ -50,13 +57,32 @@ class TeamsGuideTest {
                         + asScript(line.group(1), line.group(2)))
                 .collect(Collectors.joining("\n"));
 
-        ProgramRun run = new AnsibleProject(folder).run(READER + setUp + applied + week);
+        ProgramRun run;
+        try (var _ = new InProcessCommand(folder, (stdin, arguments) -> call(folder, stdin, arguments))) {
+            run = new AnsibleProject(folder).run(READER + setUp + CLIENT + applied + week);
+        }
 
         assertThat(withoutIds(run.out()).lines())
                 .containsSubsequence(withoutIds(blocks("console"))
                         .lines()
                         .filter(PROMPT.asMatchPredicate().negate())
                         .toList());
+    }
+
+    /** Runs a command with the variables and the working folder of the shell. */
+    private static CommandLineRun.Result call(Path folder, String stdin, String[] arguments) {
+        CommandLineRun client =
+                new CommandLineRun(folder).with("REVTREE_STORE", "").with("REVTREE_AUTHOR", "");
+        linesOf(folder.resolve("variables")).stream()
+                .map(line -> line.split("=", 2))
+                .forEach(variable -> client.with(variable[0], variable[1]));
+        return client.runWith(
+                stdin,
+                Stream.of(arguments)
+                        .map(word -> Files.isRegularFile(folder.resolve(word))
+                                ? folder.resolve(word).toString()
+                                : word)
+                        .toArray(String[]::new));
     }
 
     private static String asScript(String caller, String command) {
