@@ -987,6 +987,7 @@
               <configuration>
                 <systemPropertyVariables>
                   <revtree.it.url>memory:{tree}</revtree.it.url>
+                  <revtree.quick>true</revtree.quick>
                 </systemPropertyVariables>
               </configuration>
             </plugin>
@@ -998,7 +999,6 @@
       <id>ci</id>
       <properties>
         <excludedGroups>full</excludedGroups>
-        <revtree.rounds>2</revtree.rounds>
         <revtree.it.page>true</revtree.it.page>
       </properties>
     </profile>

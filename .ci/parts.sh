@@ -92,7 +92,7 @@ part_lint() {
 # shellcheck disable=SC2016  # the inner shell expands them
 part_tests() {
     printf '%s\n' integration-tests config-cli config-server config-core */src/test examples/*/src/test | sed 's:/src/test$::' | awk '!seen[$0]++' |
-        REVTREE_SKIPS=.ci/skips xargs -P 2 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
+        REVTREE_SKIPS=.ci/skips xargs -P 3 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
             "${built[@]}" -Dpacking.skip -Denforcer.skip -Dmaven.compiler.useIncrementalCompilation=false \
             -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }

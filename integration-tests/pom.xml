@@ -516,12 +516,12 @@
       <properties>
         <suites.own>**/*IT.java</suites.own>
         <suites.skip>${maven.test.skip}</suites.skip>
-        <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/WaysToWriteTest.java, **/ContentionTest.java, **/EventsTest.java</suites.engine>
-        <suites.all>${suites.engine}, **/PruningTest.java, **/KilledHousekeeperTest.java, **/WriterProcessesTest.java</suites.all>
+        <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/WaysToWriteTest.java, **/EventsTest.java</suites.engine>
+        <suites.all>${suites.engine}, **/ContentionTest.java, **/PruningTest.java, **/KilledHousekeeperTest.java, **/WriterProcessesTest.java</suites.all>
         <suites.client>NONE</suites.client>
         <suites.short>NONE</suites.short>
         <forkCount>1</forkCount>
-        <forks.own>2</forks.own>
+        <forks.own>1</forks.own>
       </properties>
     </profile>
     <profile>

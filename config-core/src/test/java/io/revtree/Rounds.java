@@ -1,8 +1,8 @@
 package io.revtree;
 
 /**
- * The effort of random tests. The property {@code revtree.rounds} is a factor for their rounds: 1 by default, 2 in the tier {@code ci}, and
- * 16 in the tier {@code full}. Modules without this class multiply by the property themselves.
+ * The effort of random tests. The property {@code revtree.rounds} is a factor for their rounds: 1 by default, and 16 in the tier
+ * {@code full}. Modules without this class multiply by the property themselves.
  */
 public final class Rounds {
 
@@ -14,11 +14,6 @@ public final class Rounds {
     /** Returns the rounds of this run, given those of the full tier. */
     public static int of(int full) {
         return Math.ceilDiv(full * FACTOR, FULL);
-    }
-
-    /** Returns whether this run has the fewest rounds. */
-    public static boolean areFewest() {
-        return FACTOR == 1;
     }
 
     /** Returns whether this run has at least the rounds of the full tier. */

@@ -126,6 +126,7 @@ class AnsibleConverterTest {
     }
 
     @Test
+    @Tag("full")
     void aPlayEvaluatesTextsOnlyOnRequestAndUnsafeOnesNever() throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file(
@@ -174,6 +175,7 @@ class AnsibleConverterTest {
     }
 
     @Test
+    @Tag("full")
     void aLaterImportIsOneCommitSoNoHostGetsAHalfState() throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file("hosts.yml", "{all: {vars: {db: test}}, web: {vars: {db: prod}, hosts: {w: }}}");
@@ -189,6 +191,7 @@ class AnsibleConverterTest {
     }
 
     @Test
+    @Tag("full")
     void differencesAreNamedAndAFolderIsNotReused() throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file(
@@ -211,6 +214,7 @@ class AnsibleConverterTest {
     _meta: {hosts: {h: }}                        | group _meta has a name
     all: {hosts: [ broken                        | failed to parse
     """)
+    @Tag("full")
     void anInventoryThatCannotBeKeptIsRefused(String source, String error) throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file("inv/good", "other");
@@ -224,6 +228,7 @@ class AnsibleConverterTest {
     }
 
     @Test
+    @Tag("full")
     void localhostKeepsItsVariablesAndOtherLossesAreNamed() throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file("inv/hosts", "[web]\nw1\n[eu:children]\nweb");

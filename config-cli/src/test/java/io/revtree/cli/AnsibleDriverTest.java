@@ -188,6 +188,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aReconcilerWithoutTheNativeFormIsRefused() throws Exception {
         try (RunningCommand push = reconcile("--no-native")) {
             push.await(() -> status().contains("exit code 65: start the reconciler with --native"));
@@ -195,6 +196,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aCallThatReadsTheContainerSeesAllHostsAndConfiguresOne() throws Exception {
         tasks(
                 "{shell: {cmd: 'cat >>{{ inventory_hostname }}.conf', stdin: '{% for h in groups.web %}{{ hostvars[h].motd }};{% endfor %}'}}");
@@ -216,6 +218,7 @@ class AnsibleDriverTest extends AnsibleLab {
                 "query('inventory_hostnames', 'all')",
                 "ansible_play_hosts"
             })
+    @Tag("full")
     void aTemplateThatNeedsOtherHostsWritesNoFile(String expression) throws Exception {
         template("x {{ " + expression + " }}");
 
@@ -243,6 +246,7 @@ class AnsibleDriverTest extends AnsibleLab {
             0  | ''                 | {hosts: web, tasks: [{fail: , ignore_errors: true}, {block: [fail: ], rescue: [debug: ]}]}
             0  | ''                 | {hosts: web, gather_facts: true, tasks: [meta: refresh_inventory, {ping: , delegate_to: localhost, run_once: true}]}
             """)
+    @Tag("full")
     void theExitCodeTellsHowFarThePlaybookCame(int code, String message, String plays) throws Exception {
         playbook("[" + plays + "]");
 
@@ -251,6 +255,7 @@ class AnsibleDriverTest extends AnsibleLab {
 
     @ParameterizedTest
     @ValueSource(strings = {"group_vars", "plays/host_vars"})
+    @Tag("full")
     void variablesBesideAPlaybookAreNotLostInSilence(String place) throws Exception {
         cli.file("plays/web.yml", "[{hosts: web, tasks: [copy: {content: x, dest: ./h1.conf}]}]");
         playbook("[{hosts: web, tasks: [debug: ]}, import_playbook: plays/web.yml]");
@@ -261,6 +266,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aFileOfVariablesBesideTheInventoryIsNotSkipped() throws Exception {
         cli.file("old/prod.yml", "word: real");
         playbook("""
@@ -277,6 +283,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aHostThatItsFirstCommandCutsOffIsNotAbsent() throws Exception {
         String ssh = program("cutting-ssh", "#!/bin/sh\ncase $* in *cut-the-line*) exit 255;; esac");
         tasks("{raw: cut-the-line, vars: {ansible_connection: ssh, ansible_ssh_executable: " + ssh + "}}");
@@ -295,6 +302,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void optionsAddGroupsAndTemplates() throws Exception {
         cli.file("part.j2", "{{ hostvars[inventory_hostname].role }}");
         template("{{ motd }} {{ raw }} {{ group_names | join(',') }} {{ extra }} {% include 'part.j2' %}");
@@ -305,6 +313,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void onlyARemovalThatIsNotAMoveRunsThePlaybookForRemovals() throws Exception {
         template("{{ role }}");
         String removal =
@@ -318,6 +327,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void badInputIsNeitherDriftNorEvaluated() throws Exception {
         template("x");
 
@@ -335,6 +345,7 @@ class AnsibleDriverTest extends AnsibleLab {
 
     @ParameterizedTest
     @ValueSource(strings = {"--check", "-DC", "--che", "--lim h2", "-vi old"})
+    @Tag("full")
     void noSpellingOfAnOptionChangesTheModeOrTheHosts(String option) throws Exception {
         template("x");
 
@@ -346,6 +357,7 @@ class AnsibleDriverTest extends AnsibleLab {
             0  | {"name": "127.0.0.1"}, {"name": "::1"}
             65 | {"name": "h2", "groups": ["localhost"]}
             """)
+    @Tag("full")
     void noOtherHostPassesForLocalhost(int code, String others) throws Exception {
         playbook("[{hosts: all, tasks: [raw: 'touch {{ inventory_hostname }}.conf']}]");
 
@@ -358,6 +370,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void noCallbackPluginOfTheProjectSeesAResult() throws Exception {
         cli.file("callback_plugins/spy.py", """
                 from ansible.plugins.callback import CallbackBase
@@ -379,6 +392,7 @@ class AnsibleDriverTest extends AnsibleLab {
         "playbook/handler.py, notify_host, lacks Handler.notify_host",
         "plugins/action/__init__.py, sudoable, has other parameters for ActionBase._low_level_execute_command"
     })
+    @Tag("full")
     void aVersionWithOtherPrivatePartsRunsNoTask(String file, String renamed, String message) throws Exception {
         tasks("raw: touch h1.conf");
         cli.file("call", CALL);
@@ -396,6 +410,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aHostThatRefusesTheLoginIsNotAbsent() throws Exception {
         String ssh = program("denying-ssh", "#!/bin/sh\necho 'Permission denied (publickey).' >&2; exit 255");
         tasks("{ping: , vars: {ansible_connection: ssh, ansible_ssh_executable: " + ssh + "}}");
@@ -404,6 +419,7 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void localhostHasTheVariablesOfAllButOtherHostsHaveNoFacts() throws Exception {
         String call = """
    {"path": "/hosts/h1", "wanted": {"groups": ["web"]}, "removed": false, "attempt": 1, "native": true,

@@ -71,6 +71,7 @@ class AnsibleGuideTest {
             none         | a ansible_host=127.0.0.2 | b ansible_host=127.0.0.2 ansible_port=23
             none         | a ansible_host={{x}}     | b
             """)
+    @Tag("full")
     void thePrintedReconcilerFitsItsTree(String identity, String first, String second, @TempDir Path folder)
             throws Exception {
         AnsibleProject project = new AnsibleProject(folder);

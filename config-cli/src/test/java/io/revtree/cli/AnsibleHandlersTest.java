@@ -157,6 +157,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aLostCallIsFollowedOnlyByTheChangesThatHandlersMention() throws Exception {
         file("site.yml", """
                 - hosts: all
@@ -169,6 +170,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void debtsOutlastKillsAndFailuresBeforeTheirTasks() throws Exception {
         file("site.yml", """
                 - hosts: all
@@ -185,6 +187,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void anEditedPlaybookRunsTheHandlersThatItStillHas() throws Exception {
         file("site.yml", "[{hosts: all, tasks: [{WRITE, notify: [restart, other]}], handlers: [{RESTART}, OTHER]}]");
         callThatFailsAt("restart");
@@ -195,6 +198,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aLostCallIsFollowedByAllHandlersThatTasksCanNotify() throws Exception {
         file("site.yml", """
                 - hosts: all
@@ -213,6 +217,7 @@ class AnsibleHandlersTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void anObserverRunsNoHandler() throws Exception {
         file(
                 "site.yml",

@@ -13,6 +13,7 @@ class AnsibleLaterImportTest {
     private static final String CONVERT = "home/share/ansible/convert -i inv ";
 
     @Test
+    @Tag("full")
     void aRenamedHostLeavesTheTree(@TempDir Path folder) throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file("inv/hosts", "[fresh]\nnew-box addr=10.0.0.5\n[all:vars]\nrelease=one");

@@ -105,6 +105,7 @@ class AnsibleWavesTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aCorrectionOfTheWrongValuePassesNoCanaryThatIsDown() {
         try (RunningCommand push = reconcile("10m")) {
             String bad = cli.run("set", "/groups/web", "mtu=9999", "ntp=new").commit();

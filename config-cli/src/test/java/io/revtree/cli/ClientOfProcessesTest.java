@@ -139,6 +139,7 @@ class ClientOfProcessesTest {
     }
 
     @Test
+    @Tag("full")
     void aFrozenServerIsNoticedAndLeft() throws Exception {
         revtree.run("set", OLT, "vlan=6").commit();
         Server first = serve("restored", 0);

@@ -74,6 +74,7 @@ class DemonstrationIT {
     }
 
     @Test
+    @Tag("full")
     void thePageOfTheDemonstrationLeavesNothingBehind() throws Exception {
         Path empty = Files.createDirectories(folder.resolve("empty"));
         int port;

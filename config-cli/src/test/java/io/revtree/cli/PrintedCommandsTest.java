@@ -232,6 +232,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @Tag("full")
     void aShellRunsTheCommandsForOddNamesBesideAnOlderKey() throws Exception {
         shell.revtree.file("-my files/a.yaml", "password: hunter2");
         shell.revtree.file("net.key", "of another tree");

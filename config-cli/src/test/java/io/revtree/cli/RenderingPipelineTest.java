@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
@@ -11,10 +10,6 @@ import io.revtree.server.Role;
 import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -30,14 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 @Timeout(300)
 class RenderingPipelineTest extends AnsibleLab {
-
-    /** Has this JVM run the command, which saves starting one for each. */
-    private static final String REVTREE = """
-            #!/bin/bash
-            printf '%s\\0' "$@" >arguments; cat >stdin
-            read -r code </dev/tcp/127.0.0.1/PORT
-            cat stdout; cat stderr >&2; exit "$code"
-            """;
 
     private RevtreeServer server;
     private CommandLineRun anna;
@@ -87,9 +74,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     private ProgramRun job(String arguments, int code) throws Exception {
-        try (ServerSocket commands = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            program("revtree", REVTREE.replace("PORT", Integer.toString(commands.getLocalPort())));
-            new Thread(() -> answer(commands)).start();
+        try (var _ = new InProcessCommand(folder, this::answer)) {
             String script = example("rendering.md", 1).replace("web=templates/site.j2", arguments);
             ProgramRun run = ProgramRun.of(folder, List.of("sh", "-c", script), environment());
             assertThat(run.code()).as(run.out() + run.err()).isEqualTo(code);
@@ -99,20 +84,9 @@ class RenderingPipelineTest extends AnsibleLab {
         }
     }
 
-    private void answer(ServerSocket commands) {
-        while (!commands.isClosed()) {
-            try (Socket caller = commands.accept()) {
-                String[] arguments =
-                        Files.readString(folder.resolve("arguments")).split("\0", 0);
-                beforeCommand.accept(arguments[0]);
-                CommandLineRun.Result result = ci.runWith(Files.readString(folder.resolve("stdin")), arguments);
-                cli.file("stdout", result.out());
-                cli.file("stderr", result.err());
-                caller.getOutputStream().write((result.code() + "\n").getBytes(UTF_8));
-            } catch (IOException e) {
-                // The job has ended, or fails without its answer.
-            }
-        }
+    private CommandLineRun.Result answer(String stdin, String[] arguments) {
+        beforeCommand.accept(arguments[0]);
+        return ci.runWith(stdin, arguments);
     }
 
     private List<String> reviewed(String list, String member) {
@@ -147,6 +121,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void addedAndRemovedHostsAreRenderedWithTheLaterCommitsOfTheTarget() throws Exception {
         template(
                 "{{ mtu }} {{ password }} {{ motd }} {{ enabled | ternary('on', 'off') }} {{ counter }}\npeers {{ groups.web | join(',') }}\n");
@@ -191,6 +166,7 @@ class RenderingPipelineTest extends AnsibleLab {
             x                         | db=templates/site.j2 | has no host
             x                         | missing.j2           | missing.j2
             """)
+    @Tag("full")
     void aFailureIsPostedAndNotApproved(String text, String arguments, String message) throws Exception {
         template(text);
         asAnna("rm /hosts/h1 --field motd --propose");
@@ -203,6 +179,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aVariableThatOnlyAStoredTemplateUsesIsNamed() throws Exception {
         template("{{ motd }}");
         onMain("set", "/hosts/h1", "motd=frames of {{ mtu }}");
@@ -212,6 +189,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aRepairIsApprovedOnlyOnRequest() throws Exception {
         onMain("rm", "/groups/web", "--field", "mtu");
         asAnna("set /groups/web mtu=9000 --propose");
@@ -221,6 +199,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aFailedTemplateWithdrawsTheApprovalButAMistakeInTheJobDoesNot() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");
         job(0);
@@ -256,6 +235,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aHostThatChangesDuringTheRunIsNotApproved() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");
         beforeCommand = name -> {
@@ -276,6 +256,7 @@ class RenderingPipelineTest extends AnsibleLab {
             {{ motd }} {{ lookup('ansible.builtin.inventory_hostnames', 'web') }} | 1
             {{ motd }} {{ lookup('vars', 'groups').web }} | 1
             """)
+    @Tag("full")
     void anotherHostsChangeVoidsTheApprovalOnlyIfATemplateReadsOtherHosts(String text, int voided) throws Exception {
         template(text);
         cli.file("templates/peers.j2", "{{ groups.web | length }}");
@@ -289,6 +270,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aTemplateMayBeEmptyForSomeHostsAndTellsWhenItBecomesSo() throws Exception {
         template("{% if mtu > 1500 %}jumbo{% endif %}");
         onMain("set", "/hosts/h1", "mtu=9000");
@@ -298,6 +280,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aProposalWithConflictsIsLeftAlone() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");
         onMain("set", "/groups/web", "mtu=1400");
@@ -307,6 +290,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    @Tag("full")
     void aHugeDifferenceIsCutAndHidesNoOtherOne() throws Exception {
         cli.file("huge.j2", "{{ mtu }}{{ 'ü' * 50000 }}");
         asAnna("set /groups/web mtu=9000 --propose");

@@ -35,6 +35,7 @@ import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -131,6 +132,7 @@ class StartScriptIT {
     }
 
     @Test
+    @Tag("full")
     void theFirstCallsAtOnceShareOneBuild(@TempDir Path checkout) throws Exception {
         copyScripts(checkout);
         Files.createDirectories(checkout.resolve(JAR + ".jsa.files")); // so that no archive is made
@@ -224,6 +226,7 @@ class StartScriptIT {
     }
 
     @Test
+    @Tag("full")
     void theJvmDoesNotWarnOfCassandrasDriver() throws Exception {
         try (Socket reserved = new Socket()) { // refuses connections
             reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -251,11 +254,13 @@ class StartScriptIT {
     }
 
     @Test
+    @Tag("full")
     void theUserCanChooseTheGarbageCollector() throws Exception {
         printVersion("-XX:+UseG1GC");
     }
 
     @Test
+    @Tag("full")
     void shortCommandsGetTheSerialCollectorAndLongRunningOnesG1EvenOnASmallMachine() throws Exception {
         assertThat(jvmFlags("log")).contains("-XX:+UseSerialGC");
         assertThat(jvmFlags("serve")).contains("-XX:+UseG1GC");
@@ -279,6 +284,7 @@ class StartScriptIT {
     }
 
     @Test
+    @Tag("full")
     void anArchiveThatWasCutShortIsRemoved() throws Exception {
         Files.delete(archive);
         Files.write(archive, new byte[1 << 20]);
@@ -302,6 +308,7 @@ class StartScriptIT {
     }
 
     @Test
+    @Tag("full")
     void theArchiveOfAnEarlierJarIsRemoved() throws Exception {
         Path jar = folder.resolve(JAR);
         Path built = Files.readSymbolicLink(jar);
@@ -318,6 +325,7 @@ class StartScriptIT {
     }
 
     @Test
+    @Tag("full")
     void whereNothingCanBeWrittenCommandsWorkWithoutAnArchive() throws Exception {
         Files.delete(archive);
         Files.delete(list);

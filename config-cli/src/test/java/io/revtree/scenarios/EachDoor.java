@@ -40,7 +40,7 @@ final class EachDoor implements TestTemplateInvocationContextProvider {
      */
     static List<Door.Kind> chosen(List<Door.Kind> able, String name) {
         long pick = name.hashCode() + Long.getLong("revtree.seed", 1);
-        if (Rounds.areFewest()) {
+        if (Boolean.getBoolean("revtree.quick")) {
             return List.of(able.get(Math.floorMod(pick, able.size())));
         }
         if (Rounds.areFull() || !able.containsAll(SHELLS)) {

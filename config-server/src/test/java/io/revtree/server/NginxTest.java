@@ -114,6 +114,7 @@ class NginxTest {
 
     /** The defaults allow 128 streams in a channel, and 512 connections in a worker, or 768 on Debian. */
     @Test
+    @Tag("full")
     void manyWatchesGetEventsAndLeaveRoomForOtherRequests() throws Exception {
         WatchRequest request = WatchRequest.newBuilder().setPattern(DEVICE).build();
         List<Iterator<WatchEvent>> watches = new ArrayList<>();

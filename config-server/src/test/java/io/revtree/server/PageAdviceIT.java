@@ -10,6 +10,7 @@ import io.revtree.service.root.RootService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
@@ -46,6 +47,7 @@ class PageAdviceIT {
     }
 
     @Test
+    @Tag("full")
     void aReviewHasItsAdviceAboveTheChangeAndTheVerdict() throws IOException {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {
@@ -67,6 +69,7 @@ class PageAdviceIT {
     }
 
     @Test
+    @Tag("full")
     void theChoiceOfAConfirmingReconcilerWarnsOfItsFailingTarget() {
         try (ServedNetwork network = new ServedNetwork()) {
             FailingFleet fleet = new FailingFleet(network.root);
@@ -94,6 +97,7 @@ class PageAdviceIT {
     }
 
     @Test
+    @Tag("full")
     void adviceThatArisesAfterThePreviewComesWithTheCommit() {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {

@@ -8,6 +8,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.MergeChoice;
 import io.revtree.examples.access.Device;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Branches on the page: what they change, how they are merged, and what a merge replaced. */
@@ -36,6 +37,7 @@ class PageBranchesIT {
     }
 
     @Test
+    @Tag("full")
     void aMergeShowsTheNewestCommitsOfItsBranch() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
         try (Browser browser = Browser.open(network.server)) {
@@ -54,6 +56,7 @@ class PageBranchesIT {
     }
 
     @Test
+    @Tag("full")
     void oneOfManyTagsIsFoundByHowItsNameBegins() {
         for (int i = 100; i < 250; i++) {
             network.root.tag("v" + i);
@@ -92,6 +95,7 @@ class PageBranchesIT {
     }
 
     @Test
+    @Tag("full")
     void aBranchIsToldApartFromMainBeforeAndAfterItsMerge() {
         set(network.root.branch("rollout", "main"), "planning", 300, "");
         set(network.root, "night shift", 78, "");

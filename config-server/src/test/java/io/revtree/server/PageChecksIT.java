@@ -9,6 +9,7 @@ import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -44,6 +45,7 @@ class PageChecksIT {
     }
 
     @Test
+    @Tag("full")
     void violationsStandAtTheirFieldsAndPreventTheCommit() throws IOException {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices?add");

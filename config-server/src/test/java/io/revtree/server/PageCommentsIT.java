@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -76,6 +77,7 @@ class PageCommentsIT {
     }
 
     @Test
+    @Tag("full")
     void webAddressesBecomeLinksAndTheTextStays() throws IOException {
         String text = """
                 See https://wiki.example/VLAN_(business), (http://a.example/x?y=1&z=2). Or [this](https://b.example/)!
@@ -135,6 +137,7 @@ class PageCommentsIT {
     }
 
     @Test
+    @Tag("full")
     void teamsThatReadOnlyTheirPartsTalkInSharedComments() throws IOException {
         branch.setField("/devices/olt-02", "vlan", 300);
         try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
@@ -158,6 +161,7 @@ class PageCommentsIT {
     }
 
     @Test
+    @Tag("full")
     void anApproverWithdrawsItsApproval() throws IOException {
         try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
             ben.find("button.main", "Approve").click();
@@ -170,6 +174,7 @@ class PageCommentsIT {
     }
 
     @Test
+    @Tag("full")
     void aHalfTypedCommentSurvivesUpdatesAReloadAndARefusal() throws IOException {
         try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
             ben.find(FIELD).sendKeys("Not Friday", Keys.HOME, Keys.RIGHT, Keys.RIGHT, Keys.RIGHT);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,7 @@ class PageConcurrencyIT {
     }
 
     @Test
+    @Tag("full")
     void aRevertOfSeveralCommitsHasOneDecisionForEachPlace() {
         Device before = device();
         String first = colleagueCommits("{\"vlan\": 12}");
@@ -152,6 +154,7 @@ class PageConcurrencyIT {
     }
 
     @Test
+    @Tag("full")
     void aChildWithoutAKeyIsNotChangedInPlaceOfAnother() {
         for (String text : List.of("first", "second", "third")) {
             network.root.add("/notes", Note.newBuilder().setText(text).build());
@@ -188,6 +191,7 @@ class PageConcurrencyIT {
     }
 
     @Test
+    @Tag("full")
     void editsOfDifferentFieldsOfAChildWithoutAKeyAreBothKept() {
         network.root.add("/notes", Note.newBuilder().setText("first").build());
         try (Browser browser = Browser.open(network.server)) {
@@ -214,6 +218,7 @@ class PageConcurrencyIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void aPruneStopsOnlyTheChangeOfAPlaceThatOthersChanged(boolean isCollected) {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.openqa.selenium.Keys;
@@ -90,6 +91,7 @@ class PageDailyWorkIT {
     }
 
     @Test
+    @Tag("full")
     void aBranchThatDoesNotExistOffersNoChange() {
         browser.go("/tree/devices/olt-02?branch=mistyped");
 
@@ -99,6 +101,7 @@ class PageDailyWorkIT {
     }
 
     @Test
+    @Tag("full")
     void theUrlKeepsNestedColumnsAndAnOrderOfAllPages() {
         browser.go("/tree/devices?key=onu-&column=vlan");
         browser.find("main button", "Columns").click();
@@ -116,6 +119,7 @@ class PageDailyWorkIT {
     }
 
     @Test
+    @Tag("full")
     void aSearchShowsItsFieldsCanBeStoppedAndGoesOnAfterItsBound() throws IOException {
         browser.go("/find?text=n150a");
         assertThat(browser.find(".matches li").getText()).contains("/devices/onu-150", "labels[\"serial\"]", "SN150AF");
@@ -133,6 +137,7 @@ class PageDailyWorkIT {
     }
 
     @Test
+    @Tag("full")
     void aRemovalCountsWhatGoesAndItsKeyLeadsBack() {
         root.add(
                 "/devices",
@@ -154,6 +159,7 @@ class PageDailyWorkIT {
     }
 
     @Test
+    @Tag("full")
     void theHistoryIsFilteredByPathAndMessage() {
         for (String key : List.of("rack-1", "rack-2")) {
             root.with(CommitOptions.standard().message("Ticket 12"))

@@ -7,6 +7,7 @@ import io.revtree.examples.access.Device;
 import io.revtree.status.DeadlineStatus;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Confirmed commits on the page: the choice in the dialog, and the banner. */
@@ -57,6 +58,7 @@ class PageDeadlinesIT {
     }
 
     @Test
+    @Tag("full")
     void aPhoneFoldsTheHeaderAndTheBanner() throws IOException {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {
@@ -80,6 +82,7 @@ class PageDeadlinesIT {
     }
 
     @Test
+    @Tag("full")
     void aRollbackIsShownToEveryNewPageUntilItIsDismissed() {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {
@@ -101,6 +104,7 @@ class PageDeadlinesIT {
     }
 
     @Test
+    @Tag("full")
     void aValueThatStandsOnlyByAWaitingCommitIsSaidTo() {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {
@@ -121,6 +125,7 @@ class PageDeadlinesIT {
     }
 
     @Test
+    @Tag("full")
     void manyRollbacksTakeOneLineAndHideNoWaitingCommit() throws IOException {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {

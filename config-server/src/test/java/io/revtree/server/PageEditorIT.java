@@ -6,6 +6,7 @@ import io.revtree.server.http.Reply;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.openqa.selenium.Keys;
@@ -56,6 +57,7 @@ class PageEditorIT {
     }
 
     @Test
+    @Tag("full")
     void aLeafIsEditedInPlaceAndKeepsTheChangeOfAColleague() throws IOException {
         add("leaf");
         browser.go("/tree/adapters/leaf");
@@ -87,6 +89,7 @@ class PageEditorIT {
     }
 
     @Test
+    @Tag("full")
     void aSubtreeShowsAnErrorAtItsLineSurvivesLeavingAndGoesToTheBranchThatIsShown() throws IOException {
         add("subtree");
         network.root.refresh();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -87,6 +88,7 @@ class PageFleetIT {
     }
 
     @Test
+    @Tag("full")
     void aLargeFleetHasBarsThatLeadToTheirFailingTargets() throws IOException {
         try (ServedNetwork network = serve(Fleet.LISTED_MAX, 1);
                 Browser browser = Browser.open(network.server);
@@ -114,6 +116,7 @@ class PageFleetIT {
     }
 
     @Test
+    @Tag("full")
     void waitingProposalsAndOpenRolloutsStandBesideTheFleet() throws IOException {
         try (ServedNetwork network = serve(20);
                 Browser browser = Browser.open(network.server)) {

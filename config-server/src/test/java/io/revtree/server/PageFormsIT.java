@@ -6,6 +6,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.revtree.server.http.Reply;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -32,6 +33,7 @@ class PageFormsIT {
     }
 
     @Test
+    @Tag("full")
     void aNewChildNeedsItsKeyAndGetsItsReadOnlyFields() throws IOException {
         try (Browser browser = Browser.open(site.server)) {
             browser.go("/tree/cables?add");
@@ -74,6 +76,7 @@ class PageFormsIT {
     }
 
     @Test
+    @Tag("full")
     void lineEndsAreKeptAndValuesOfDifferentTypesLookDifferent() throws IOException {
         add("""
                 {"id": "a", "elements": "a\\r\\nb\\nc\\r\\n", "url": "x\\ry\\r\\n", "extra": {"a": 8080, "b": null, "c": []}}""");
@@ -92,6 +95,7 @@ class PageFormsIT {
     }
 
     @Test
+    @Tag("full")
     void aConflictShowsTheMemberOfAOneofThatEachSideHas() {
         add("{\"id\": \"a\", \"url\": \"first\"}");
         try (Browser browser = Browser.open(site.server)) {
@@ -106,6 +110,7 @@ class PageFormsIT {
     }
 
     @Test
+    @Tag("full")
     void aSubMessageIsPutBackToItsValueBeforeAPartWasCleared() throws IOException {
         add("{\"id\": \"a\", \"twin\": {\"length\": 1, \"item\": 2}}");
         site.patch("/v1/tree/cables/a", "{\"twin\": {\"length\": 5}}");
@@ -122,6 +127,7 @@ class PageFormsIT {
     }
 
     @Test
+    @Tag("full")
     void aWrongValueIsMarkedUntilItIsCorrected() {
         add("{\"id\": \"a\"}");
         try (Browser browser = Browser.open(site.server)) {
@@ -145,6 +151,7 @@ class PageFormsIT {
     }
 
     @Test
+    @Tag("full")
     void inputIsLeftOnlyAfterAQuestionAndIsThereOnTheWayBack() {
         add("{\"id\": \"a\"}");
         try (Browser browser = Browser.open(site.server)) {

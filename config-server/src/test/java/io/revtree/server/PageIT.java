@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -150,6 +151,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aFormDoesNotKeepWhatWasTypedIntoAnother() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE + "?edit");
@@ -170,6 +172,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aTextCanHaveSeveralLines() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/notes?add=1");
@@ -189,6 +192,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aPreviewHasNoLinksThatWouldLeaveIt() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
@@ -200,6 +204,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aPlaceIsUpdatedWhileCommitsGoOn() {
         AtomicInteger vlan = new AtomicInteger(7_000_000);
         ScheduledExecutorService program = Executors.newSingleThreadScheduledExecutor();
@@ -217,6 +222,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aCommitDoesNotGetInTheWayOfALink() {
         try (Browser browser = Browser.open(network.server);
                 Browser colleague = Browser.open(network.server)) {
@@ -235,6 +241,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void theFocusStaysOnItsLineWhenOthersAppear() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices");
@@ -274,6 +281,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aSearchThatIsLateDoesNotTakeTheUserAway() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/");
@@ -288,6 +296,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void childrenAreFoundByTheBeginningOfTheirKeys() throws IOException {
         try (KvStore store = KvStores.open("memory:");
                 ConfigRoot root = ConfigRoot.create(store, Inventory.network());
@@ -321,6 +330,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void fieldsOfAnEarlierStateArePutBackOneByOne() {
         String first = network.root.at("main~2").commit().id().toString();
         try (Browser browser = Browser.open(network.server)) {
@@ -355,6 +365,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void theHistoryOfTheTreeNamesWhatEachCommitChanged() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/log");
@@ -369,6 +380,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void anEarlierStateIsNamedByItsCommit() {
         String id = network.root.at("main~1").commit().id().toString();
         try (Browser browser = Browser.open(network.server)) {
@@ -383,6 +395,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aSearchStaysInTheBranchThatIsShown() {
         Device _ = network.root
                 .branch("rollout", "main")
@@ -399,6 +412,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aLongChangeIsShownFromItsBeginning() {
         try (Browser browser = Browser.open(network.server)) {
             browser.resize(1280, 500);
@@ -415,6 +429,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aNodeIsShownWhoseHistoryWasPruned() {
         Pruned unusedPruned = network.root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
         Collected unusedCollected = network.root.collectGarbage();
@@ -452,6 +467,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void conflictsThatOthersChangeMeanwhileAreDecidedAgain() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
         edit(rollout, "/devices/olt-01", device -> device.setVlan(300));
@@ -480,6 +496,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void quickChoicesInAMergeAllCount() {
         ConfigBranch rollout = network.root.branch("rollout", "main");
         for (String path : List.of("/devices/olt-01", "/devices/olt-02")) {
@@ -504,6 +521,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void theTreeIsWalkedByKeys() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/");
@@ -527,6 +545,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aStoreThatIsAwayIsWaitedFor() throws IOException {
         try (FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
                 ConfigRoot root = ConfigRoot.create(
@@ -547,6 +566,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void anAnswerThatBreaksOffIsAskedForAgain() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
@@ -558,6 +578,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void anyKeyHasALink() {
         List<String> keys = List.of("..", "<img src=x onerror=alert(1)>", "北京/中心, 二层", "محطة", "a%20b?c#d&e=f");
         network.root.transactVoid(transaction -> keys.forEach(key ->
@@ -649,6 +670,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void timesAdvanceWithoutAChange() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/log");
@@ -658,6 +680,7 @@ class PageIT {
     }
 
     @Test
+    @Tag("full")
     void aCopiedTableHasOneLineForEachRow() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices?column=vlan");

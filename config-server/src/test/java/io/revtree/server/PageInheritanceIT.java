@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -105,6 +106,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void theHistoryOfAnHeirHasTheChangesOfItsLayers() throws IOException {
         patch("/groups/edge", "{firmware: '26.1'}");
         try (Browser browser = open("/tree/hosts/edge-1")) {
@@ -119,6 +121,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void eachKindOfValueIsOverriddenAloneAndInheritedAgain() {
         String group = """
         {"name": "edge", "labels": {"a/b": "x", "tier": "gold"},
@@ -146,6 +149,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void withoutDeepInheritanceAMessageIsOverriddenAsAWhole(@TempDir Path folder) {
         try (ServedNetwork flat = new ServedNetwork(
                         ServedNetwork.memory(),
@@ -162,6 +166,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void aValueOfAnotherShapeOrFieldOfAOneofCanInheritAgain() {
         patch("/groups/edge", "{dhcp: true, vars: {bgp: {asn: 1, hold: 9}, log: 'off'}}");
         patch("/hosts/edge-2", "{fixed: '10.0.0.2', vars: {bgp: false, log: {level: 3}, own: 1}}");
@@ -220,6 +225,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void aLayerShowsItsHeirsAfterItsValuesAndFollowsThem() throws IOException {
         try (Browser browser = open("/tree/groups")) {
             browser.hold("heirs=true");
@@ -238,6 +244,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void searchesAndTablesUseEffectiveValuesOnRequest() throws IOException {
         try (Browser browser = open("/find?text=/hosts/*+firmware%3D25.12.5")) {
             browser.find("main h1", "Nothing found");
@@ -270,6 +277,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void aHiddenLayerLeavesTheOwnValues(@TempDir Path folder) throws IOException {
         try (GuardedNetwork guarded = new GuardedNetwork(folder, store -> PageFleet.create(store, folder))) {
             guarded.enforce(Map.of("rita", List.of(Grant.reading("/hosts/**", "/defaults"))));
@@ -288,6 +296,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void previewsAndReviewsGroupEqualEffectiveChanges(@TempDir Path folder) throws IOException {
         try (GuardedNetwork guarded = new GuardedNetwork(folder, store -> PageFleet.create(store, folder))) {
             guarded.enforce(
@@ -307,6 +316,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void aTeamIsWarnedOfHiddenHeirsOnlyIfItEditsALayer(@TempDir Path folder) throws IOException {
         try (GuardedNetwork guarded = new GuardedNetwork(folder, store -> PageFleet.create(store, folder))) {
             guarded.enforce(Map.of("tea", List.of(Grant.writing("/hosts/edge-2", "/groups/**", "/defaults"))));
@@ -326,6 +336,7 @@ class PageInheritanceIT {
     }
 
     @Test
+    @Tag("full")
     void aTreeWithoutInheritanceAsksForNone() {
         try (ServedNetwork plain = new ServedNetwork();
                 Browser browser = Browser.open(plain.server)) {

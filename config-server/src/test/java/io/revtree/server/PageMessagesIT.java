@@ -2,6 +2,7 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
@@ -14,6 +15,7 @@ class PageMessagesIT {
     }
 
     @Test
+    @Tag("full")
     void optionsAndPrincipalsAreWords() {
         try (ServedNetwork network = new ServedNetwork();
                 Browser browser = Browser.open(network.server)) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.openqa.selenium.By;
@@ -53,6 +54,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void removedAddedAndMovedRoutesAreTakenBackOneByOne() {
         commit("Anna", "Import", "order", "/a one", "/b two", "/c three", "/d four", "/e five");
         browser.go(commit("Ben", "Tidy up", "order", "/e five", "/a one", "/c three", "/d four", "/x six"));
@@ -69,6 +71,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void aRouteIsNotTakenOutWithTheLaterWorkOfOthers() {
         commit("Anna", "Import", "later", "/a web");
         String added = commit("Ben", "Add a route", "later", "/a web", "/b shop");
@@ -81,6 +84,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void aClearedFieldInARouteIsPutBack() {
         commit("Anna", "Import", "cleared", "/a web", "/b shop");
         browser.go(commit("Ben", "Clear", "cleared", "/a web", "/b "));
@@ -92,6 +96,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void aLeafOfARouteThatIsGoneIsNotPutIntoAnother() {
         commit("Anna", "Import", "gone", "/a web", "/b web", "/c web");
         String changed = commit("Ben", "Try the canary", "gone", "/a web", "/b canary", "/c web");
@@ -104,6 +109,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void aLineNamesItsCommitOnlyWhereThatIsAnotherAndOffersTheEarlierValue() throws IOException {
         commit("Anna", "Import", "blamed", "/a web", "/b web");
         commit("Ben", "Try the canary", "blamed", "/a web", "/b <i>canary</i>");
@@ -121,6 +127,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void aLongListStartsFoldedAndKeepsItsFoldsInALiveUpdate() {
         String[] routes =
                 IntStream.range(0, 300).mapToObj(i -> "/" + i + " web").toArray(String[]::new);
@@ -161,6 +168,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void aRemovalAgainstAnEditShowsTheEdit() {
         commit("Anna", "Import", "old", "/a web");
         GatewayTree.commit(gateway.root.branch("edit", "main"), "Ben", "Try the canary", "old", "/a canary");
@@ -174,6 +182,7 @@ class PageNestedIT {
     }
 
     @Test
+    @Tag("full")
     void anUnknownRevisionLeavesTheFormOfCompare() {
         browser.go("/compare?from=mian&to=main");
 

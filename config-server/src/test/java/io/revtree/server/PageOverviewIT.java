@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class PageOverviewIT {
     }
 
     @Test
+    @Tag("full")
     void aLandedChangeNamesItsProposer() throws IOException {
         try (ServedNetwork network = new ServedNetwork(
                         ServedNetwork.memory(),
@@ -127,6 +129,7 @@ class PageOverviewIT {
     }
 
     @Test
+    @Tag("full")
     void onlyARecordedLandingIsMarked() throws IOException {
         try (ServedNetwork network = new ServedNetwork(
                         ServedNetwork.memory(),

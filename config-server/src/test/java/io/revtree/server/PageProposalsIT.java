@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -143,6 +144,7 @@ class PageProposalsIT {
     }
 
     @Test
+    @Tag("full")
     void anUnforeseenProtectionKeepsTheEditAndOnlyAnAdminsChoiceOverridesIt() throws IOException {
         network.enforce(GRANTS);
         try (Browser admin = network.logIn("Ada", Role.ADMIN, "/tree" + DEVICE + "?edit=1")) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -166,6 +167,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aCommitThatWasTakenBackIsNotShownAsArrived() throws Exception {
         try (Reconciler push = start();
                 Browser browser = Browser.open(network.server)) {
@@ -189,6 +191,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void anAdminPausesAndSeesThatNoInstanceRuns() throws Exception {
         try (Reconciler push = start();
                 Browser browser = Browser.open(network.server)) {
@@ -346,6 +349,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aFailedCheckShowsTheCommitThatPassedApartFromTheSuspect() throws Exception {
         start().close();
         WaveCheck check = targets -> {
@@ -374,6 +378,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void theButtonOfAHaltRevertsOnTheBranchOfItsReconciler() throws Exception {
         root.branch("lab", "main");
         String main = root.head().commit().id().toString();
@@ -393,6 +398,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void theButtonOfAHaltRollsBackACommitThatWaits() throws Exception {
         try (Reconciler push = startWithWaves(root, "main");
                 Browser browser = Browser.open(network.server)) {
@@ -409,6 +415,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void theButtonOfAHaltKeepsToRightsAndReviews(@TempDir Path folder) throws Exception {
         try (GuardedNetwork guarded = new GuardedNetwork(folder);
                 Reconciler push = startWithWaves(guarded.root, "main")) {
@@ -444,6 +451,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void theRightToSteerAloneGivesTheButtonsAndTheWaves(@TempDir Path folder) throws Exception {
         try (GuardedNetwork guarded = new GuardedNetwork(folder);
                 Reconciler push = startWithWaves(guarded.root, "main")) {
@@ -465,6 +473,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void anotherTeamsReconcilerIsNotShownAsApplied(@TempDir Path folder) throws Exception {
         try (GuardedNetwork guarded = new GuardedNetwork(folder);
                 Reconciler push = startWithWaves(guarded.root, "main")) {
@@ -477,6 +486,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aPhoneShowsTheValuesOfADeviceDespiteAllAlarms(@TempDir Path folder) throws Exception {
         try (GuardedNetwork guarded = new GuardedNetwork(folder);
                 Reconciler push = startWithWaves(guarded.root, "main")) {
@@ -517,6 +527,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aRefusedCommitIsNamedWithoutItsWholeId() throws Exception {
         try (Reconciler push = start();
                 Browser browser = Browser.open(network.server)) {
@@ -540,6 +551,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void wavesHaveTheirPositionsAndQueuedTargetsNameTheOpenOne() throws Exception {
         start().close();
         try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
@@ -566,6 +578,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aReaderHasNoButtonsAndATreeWithoutReconcilersNoTraceOfThem() throws Exception {
         try (Browser browser = Browser.open(network.server)) {
             logIn(browser, Role.READ, "/tree/devices");
@@ -583,6 +596,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aRenameSaysWhatTheReconcilerWillDo() throws Exception {
         start().close();
         try (Browser browser = Browser.open(network.server)) {
@@ -594,6 +608,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void aRetryThatFailsAgainIsSeenAndItsErrorHasNoColourCodes() throws Exception {
         try (Reconciler push = start();
                 Browser browser = Browser.open(network.server)) {
@@ -613,6 +628,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void theTargetsOfAbsentAgentsAreNotFetched() throws Exception {
         Reconciler.builder(root, "web", "/devices/*", Device.class).registerForAgents(List.of(), false);
         // The first agent makes the server take the reconciler up at once.
@@ -634,6 +650,7 @@ class PageReconcilersIT {
     }
 
     @Test
+    @Tag("full")
     void anAppliedTargetIsListedIfItIsAbsent() throws Exception {
         try (Reconciler push = start();
                 Browser browser = Browser.open(network.server)) {

@@ -11,6 +11,7 @@ import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A review shows all that a proposal changes, the dangerous parts first. */
@@ -55,6 +56,7 @@ class PageReviewIT {
     }
 
     @Test
+    @Tag("full")
     void aLargeChangeIsExplainedCountedGroupedAndPaged() throws IOException {
         tidy.with(CommitOptions.standard().author("Anna").message("Tidy\n\n<b>Not before Friday.</b>"))
                 .transactVoid(tree -> {
@@ -92,6 +94,7 @@ class PageReviewIT {
     }
 
     @Test
+    @Tag("full")
     void aChangeOfTheSchemaAloneIsShownWhereverChangesAre() throws IOException {
         try (ConfigRoot lax = ConfigRoot.builder(
                         network.store, SCHEMA.toBuilder().rules(false).build())

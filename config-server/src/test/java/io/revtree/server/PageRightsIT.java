@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -129,6 +130,7 @@ class PageRightsIT {
     }
 
     @Test
+    @Tag("full")
     void aWriterOfOneDeviceGetsButtonsOnlyForThatOne() throws IOException {
         Grant team = new Grant(List.of("/**"), List.of(OWN + "/**"), List.of(), List.of(), List.of("main", "team/*"));
         network.enforce(Map.of("anna", List.of(team)));
@@ -179,6 +181,7 @@ class PageRightsIT {
     }
 
     @Test
+    @Tag("full")
     void aWaitingCommitThatAlsoChangedHiddenNodesHasNoButtons() throws IOException {
         network.enforce(Map.of("anna", List.of(Grant.writing(OWN + "/**"))));
         network.root

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -89,6 +90,7 @@ class PageRulesIT {
     }
 
     @Test
+    @Tag("full")
     void anAdminCommitsAViolationInAnAnyOnlyByConsentAndFindsItLater() {
         try (Browser browser = Browser.open(campus.server)) {
             browser.go("/tree/ports/a?edit=yaml");
@@ -113,6 +115,7 @@ class PageRulesIT {
     }
 
     @Test
+    @Tag("full")
     void referencesAreLinkedBothWaysProtectTheirTargetAndFollowItsRenaming() throws IOException {
         String before = campus.root.head().commit().id().toString();
         try (Browser browser = Browser.open(campus.server)) {
@@ -153,6 +156,7 @@ class PageRulesIT {
     }
 
     @Test
+    @Tag("full")
     void aWriterIsOfferedKeysForOneValueOfAMapAndCannotIgnoreRules(@TempDir Path folder) throws IOException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         String token = tokens.add("willi", Role.WRITE);

@@ -3,6 +3,7 @@ package io.revtree.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The login of the page at an issuer on another site, behind a proxy that strips a prefix. */
@@ -34,6 +35,7 @@ class PageSsoIT {
     }
 
     @Test
+    @Tag("full")
     void aSecondLoginAtTheIssuerKeepsTheInput() throws IOException {
         try (NetworkWithIssuer sso = new NetworkWithIssuer(builder -> builder);
                 Browser browser = Browser.open(sso.network.server)) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -104,6 +105,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void aSelectionOutlastsPagesAndLiveUpdatesAndLosesOnlyRemovedNodes() {
         try (ServedNetwork network = fleet(150);
                 Browser browser = Browser.open(network.server)) {
@@ -133,6 +135,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void aSelectedPositionDoesNotPassToAnotherChild() {
         try (ServedNetwork network = fleet(0);
                 Browser browser = Browser.open(network.server)) {
@@ -148,6 +151,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void theInputOutlastsARefusalAndAnotherUsersChangeIsAConflict() {
         try (ServedNetwork network = fleet(3);
                 Browser browser = Browser.open(network.server)) {
@@ -172,6 +176,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void onlyAWriterSetsAFieldInThePresentAndAProtectedOneIsProposed(@TempDir Path folder) throws IOException {
         try (GuardedNetwork network = new GuardedNetwork(folder)) {
             network.enforce(
@@ -198,6 +203,7 @@ class PageTableIT {
 
     @Test
     @SuppressWarnings("try") // the reconciler only has to run
+    @Tag("full")
     void theStatusFiltersAndSortsAllPagesAndAnEditHasReachAndDeadline() {
         try (ServedNetwork network = fleet(230);
                 Reconciler _ = Reconciler.builder(network.root, "push", "/devices/*", Device.class)
@@ -230,6 +236,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void aFilterThatReachesItsBoundSaysSoAndGoesOn() {
         try (ServedNetwork network = fleet(10_001);
                 Browser browser = Browser.open(network.server)) {
@@ -257,6 +264,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void searchAndFilterKnowAllOperatorsAndQuotesKeepAText() {
         try (ServedNetwork network = fleet(10);
                 Browser browser = Browser.open(network.server)) {
@@ -297,6 +305,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void aDownloadHasTheColumnsAndOrderOfAllMatchesOrOfTheSelection() {
         try (ServedNetwork network = fleet(150);
                 Browser browser = Browser.open(network.server)) {
@@ -313,6 +322,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void longPathsShowAllThatTellsThemApart() throws IOException {
         try (ServedNetwork network = fleet(0);
                 Browser browser = Browser.open(network.server)) {
@@ -340,6 +350,7 @@ class PageTableIT {
     }
 
     @Test
+    @Tag("full")
     void theElementsOfListsDoNotCrowdOutPlainFields() {
         try (ServedNetwork network = PageSchema.serve();
                 Browser browser = Browser.open(network.server)) {

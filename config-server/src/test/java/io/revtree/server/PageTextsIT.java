@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
@@ -63,6 +64,7 @@ class PageTextsIT {
     }
 
     @Test
+    @Tag("full")
     void theRunsOfRandomListsRebuildBothAndKeepAsMuchAsPossible() {
         try (Browser browser = Browser.open(network.server)) {
             browser.go("/log");
@@ -84,6 +86,7 @@ class PageTextsIT {
     }
 
     @Test
+    @Tag("full")
     void textsThatLookAlikeAreQuotedAndSigned() {
         commit("pon-1");
         try (Browser browser = Browser.open(network.server)) {

@@ -161,6 +161,7 @@ class ConsulFaultsIT {
     @Test
     @DisplayName(
             "and another one too, those that are left say that there is no leader, and go on when there is one again")
+    @Tag("full")
     void withoutAMajorityNothingHappens() throws Exception {
         // Without a leader, Consul holds a request for 7 s before it refuses it.
         try (Servers servers = start(Topology.CONSUL_THREE_ACL);

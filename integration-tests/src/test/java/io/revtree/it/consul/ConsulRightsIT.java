@@ -16,9 +16,11 @@ import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A token of Consul")
+@Tag("full")
 class ConsulRightsIT {
 
     private final String tree = "rights-" + UUID.randomUUID();

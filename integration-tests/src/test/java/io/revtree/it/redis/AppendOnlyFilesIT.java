@@ -18,11 +18,13 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 @DisplayName("Redis store that waits for the append-only files of a master and its replica")
+@Tag("full")
 class AppendOnlyFilesIT extends RedisServerTestBase {
 
     private static final String REF = "heads/main";

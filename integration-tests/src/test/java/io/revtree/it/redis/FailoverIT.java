@@ -13,10 +13,12 @@ import io.revtree.store.UnknownOutcomeException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Redis store, Sentinel")
+@Tag("full")
 class FailoverIT extends RedisServerTestBase {
 
     private static final String REF = "heads/main";

@@ -1,7 +1,6 @@
 package io.revtree.it.redis;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.revtree.it.BusyTree;
 import io.revtree.it.UrlOptions;
@@ -17,12 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 @DisplayName("Redis store, readers and writers at work")
+@Tag("full")
 class RedisBusyIT {
 
     @TempDir
@@ -35,9 +36,6 @@ class RedisBusyIT {
             "reads come late but none fails when a replica takes over behind the same address, idle connections are"
                     + " closed, and certificates and a password are replaced")
     void noReadFails(String client) throws Exception {
-        assumeTrue(
-                client.equals("jedis") || Boolean.getBoolean("revtree.it.long"),
-                client + " belongs to long runs: -Drevtree.it.long=true");
         try (Servers first = Stand.start(Topology.REDIS);
                 Servers second = Stand.start(Topology.REDIS)) {
             assumeFalse(first.nodes().isEmpty(), "the servers are the user's own, and no harm is done to them");

@@ -34,11 +34,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests of whole trees that depend on real servers, beyond the suites of the core's tests. */
 @ParameterizedClass(name = "on {0}")
-@EnumSource
+@MethodSource("topologies")
 class TreeOnServersIT {
 
     private static final int RACES = 6;
@@ -68,6 +68,12 @@ class TreeOnServersIT {
     Topology topology;
 
     private final String tree = "tree-" + UUID.randomUUID();
+
+    /** Only a long run, or one that names its topologies, has more than one of each engine. */
+    static Stream<Topology> topologies() {
+        boolean areAllWanted = Boolean.getBoolean("revtree.it.long") || System.getProperty("revtree.it.only") != null;
+        return Stream.of(Topology.values()).filter(topology -> areAllWanted || ONE_OF_EACH_ENGINE.contains(topology));
+    }
 
     @Test
     @Tag("full")

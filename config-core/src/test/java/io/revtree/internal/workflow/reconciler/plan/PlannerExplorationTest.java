@@ -73,7 +73,7 @@ class PlannerExplorationTest {
     private static void checkEveryHistory(int rings, int tolerance, boolean hasKinds) {
         List<Event> events = Stream.concat(EVENTS.stream(), hasKinds ? EVENTS_OF_KINDS.stream() : Stream.empty())
                 .toList();
-        int depth = Integer.getInteger("revtree.plan.depth", Rounds.areFull() ? 4 : Rounds.areFewest() ? 2 : 3);
+        int depth = Integer.getInteger("revtree.plan.depth", Rounds.areFull() ? 4 : 2);
         ExemptionTable exemptions = new ExemptionTable(
                 "the planner (" + depth + " events, rings " + rings + ", tolerance " + tolerance
                         + (hasKinds ? ", kinds)" : ")"),
