@@ -173,6 +173,7 @@
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
     <maven.test.skip>false</maven.test.skip>
+    <protobuf.test.skip>${maven.test.skip}</protobuf.test.skip>
     <!-- Skips the tests of all modules but integration-tests. -->
     <modules.tests.skip>${maven.test.skip}</modules.tests.skip>
     <!-- A factor for the rounds of random tests. -->
@@ -847,7 +848,7 @@
             <execution>
               <id>generate-test</id>
               <configuration>
-                <skip>${maven.test.skip}</skip>
+                <skip>${protobuf.test.skip}</skip>
                 <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
                 <outputDirectory>${project.build.directory}/generated-test-sources/protobuf/java</outputDirectory>
               </configuration>

@@ -65,6 +65,8 @@ END
 # The checks that need no build.
 part_style() {
     local status=0
+    # The example service has a parent of its own, without this check.
+    quietly format mvn -B -ntp --fail-at-end -Pchecks -pl '!:inventory-service' spotless:check || status=1
     .ci/check-page || status=1
     .ci/check-python || status=1
     shellcheck verify .ci/{run,*.sh,build-site,check-page,check-python,install-maven,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
@@ -78,22 +80,22 @@ part_style() {
 built=(-Pci "-Dmaven.repo.local.head=$checkout/target/repository" -Daether.chainedLocalRepository.cacheTarget=1
     "-Darchives.platforms=linux-$(uname -m)")
 
-# The only compilation: with the compiler's warnings, Error Prone and the check of the format. It packs the jars and an archive too.
+# The only compilation: with the compiler's warnings and Error Prone. It packs the jars and an archive too.
 part_lint() {
     rm -rf target/repository
-    quietly lint mvn -B -ntp --fail-at-end -T1C -Pchecks "${built[@]}" install -Dtest=NONE -Dit.test=NONE \
+    quietly lint mvn -B -ntp --fail-at-end -T1C -Pchecks -Dspotless.check.skip "${built[@]}" install -Dtest=NONE -Dit.test=NONE \
         -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
     # Maven installs hard links to the jars in target, which the builds of the part tests write again.
     cp -r target/repository target/copy && rm -r target/repository && mv target/copy target/repository
 }
 
 # Each module tests on the jars of the part lint, and so waits for no other. The slowest begin first, and each prints its result in one piece.
-# Incremental compilation is off, because it takes the new paths of those jars for a change, and compiles everything again.
+# Incremental compilation and protoc are off, because both take the new paths of those jars for a change, and would compile again.
 # shellcheck disable=SC2016  # the inner shell expands them
 part_tests() {
     printf '%s\n' integration-tests config-cli config-server config-core */src/test examples/*/src/test | sed 's:/src/test$::' | awk '!seen[$0]++' |
         REVTREE_SKIPS=.ci/skips xargs -P 3 -I MODULE sh -c 'out=$(./verify -f "$@"); status=$?; printf "%s\n" "$out"; exit $status' - MODULE \
-            "${built[@]}" -Dpacking.skip -Denforcer.skip -Dmaven.compiler.useIncrementalCompilation=false \
+            "${built[@]}" -Dpacking.skip -Denforcer.skip -Dmaven.compiler.useIncrementalCompilation=false -Dprotobuf.skip -Dprotobuf.test.skip \
             -Drevtree.it.repository="$checkout/target/repository" "${container_options[@]}" "${arguments[@]}"
 }
 

@@ -137,7 +137,7 @@
               <goal>generate-test</goal>
             </goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
+              <skip>${protobuf.test.skip}</skip>
               <javaEnabled>false</javaEnabled>
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
               <outputDescriptorFile>${project.build.testOutputDirectory}/samples.desc</outputDescriptorFile>

@@ -141,6 +141,7 @@ class DemonstrationIT {
     }
 
     @Test
+    @Tag("full")
     void theCommandsOnTheStoreRunInAShell() throws Exception {
         String launcher = "revtree() { " + REVTREE + "\"$@\" 2>&1 || echo \"exit $? of $1\"; }\n";
         Files.writeString(

@@ -31,16 +31,11 @@ class ShellCompletionTest {
     private CommandLineRun revtree;
 
     @BeforeEach
-    void createTree() {
+    void createTree() throws IOException {
         revtree = new CommandLineRun(folder).initSmall();
         revtree.run("add", "/adapters", "--json", "{\"id\": \"" + KEY.replace("\"", "\\\"") + "\"}")
                 .commit();
-        program("real", """
-                exec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' %s "$@"
-                """.formatted(
-                        Path.of(System.getProperty("java.home"), "bin", "java"),
-                        System.getProperty("java.class.path"),
-                        Main.class.getName()));
+        program("real", "exec " + ArchivedCommand.get() + " \"$@\"\n");
     }
 
     /** Installs a revtree that completes by the given command, and only prints its arguments when it is entered. */
