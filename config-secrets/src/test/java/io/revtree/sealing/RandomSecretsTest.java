@@ -37,10 +37,11 @@ class RandomSecretsTest {
 
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
-    private static final boolean IS_FULL = Integer.getInteger("revtree.rounds", 1) >= 16;
+    private static final int ROUNDS = Integer.getInteger("revtree.rounds", 1);
+    private static final boolean IS_FULL = ROUNDS >= 16;
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + (IS_FULL ? 100 : 2));
+        return LongStream.range(FIRST_SEED, FIRST_SEED + ROUNDS * (IS_FULL ? 7L : 2L));
     }
 
     @ParameterizedTest
@@ -114,7 +115,7 @@ class RandomSecretsTest {
                     .build()
                     .toByteArray();
             int stored = 0;
-            for (int seed = FIRST_SEED; seed < FIRST_SEED + (IS_FULL ? 5_000 : 60); seed++) {
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + ROUNDS * (IS_FULL ? 320 : 60); seed++) {
                 Random random = new Random(seed);
                 byte[] bytes = whole.clone();
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(128);
