@@ -59,7 +59,7 @@ publish() {
 END
     (cd "$work/other" && JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" \
         quietly deploy mvn -B -ntp -T1C deploy -DskipTests -Dmaven.install.skip \
-        -DaltDeploymentRepository="local::file://$work/repository")
+        -DaltDeploymentRepository="folder::file://$work/repository")
 }
 
 # The checks that need no build.

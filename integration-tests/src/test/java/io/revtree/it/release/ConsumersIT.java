@@ -64,6 +64,10 @@ class ConsumersIT {
         Path published = published();
         Path projects = copyProjects();
         List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-fae", "test"));
+        // Only downloads are shared with other builds. A Revtree that one of them installed would be tested otherwise.
+        command.add("-Daether.lrm.enhanced.split=true");
+        command.add("-Daether.lrm.enhanced.remotePrefix=.");
+        command.add("-Daether.lrm.enhanced.localPrefix=" + published);
         if (!Rounds.areFull()) {
             command.addAll(List.of("-pl", "all,modules", "-am"));
         }
