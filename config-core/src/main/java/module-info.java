@@ -39,7 +39,14 @@ module io.revtree {
             io.revtree.reconciler,
             io.revtree.service;
 
-    // Codecs and utilities, which lead to no tree.
+    // Exceptions, codecs and utilities, which lead to no tree.
+    exports io.revtree.internal.fault to
+            io.revtree.reconciler,
+            io.revtree.server,
+            io.revtree.service,
+            io.revtree.spring;
+    exports io.revtree.internal.proto.evolution to
+            io.revtree.service;
     exports io.revtree.internal.proto.json to
             io.revtree.reconciler,
             io.revtree.server,

@@ -1,15 +1,20 @@
 package io.revtree;
 
 import com.google.protobuf.Message;
+import io.revtree.internal.check.rules.UniqueValue;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.path.PathWarnings;
+import io.revtree.internal.tree.path.PathMistakes;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -50,22 +55,28 @@ abstract class AbstractConfigView implements ConfigView {
         return null;
     }
 
-    /** Returns the same, or else the reads of a serializable function that reads through this view instead of its transaction. */
-    @Nullable
-    ReadSet readsOfThread() {
-        return reads();
+    /**
+     * Returns the path of the node that has a unique value in the tree of this view, or in one that others have made of it.
+     *
+     * @return null if no node has the value
+     */
+    abstract @Nullable ConfigPath lookUp(Tree tree, UniqueValue wanted);
+
+    /** Returns the types in which the program spells typed paths, given those of the tree. */
+    NodeType programTypes(NodeType stored) {
+        return stored;
     }
 
     /** Tells the transaction, if there is one, of a read. */
     final void note(String path, Function<String, TrackedRead> read) {
-        ReadSet reads = readsOfThread();
+        ReadSet reads = reads();
         if (reads != null) {
             reads.add(read.apply(fromRoot(path)));
         }
     }
 
     final void noteContent(String path, int depth) {
-        ReadSet reads = readsOfThread();
+        ReadSet reads = reads();
         if (reads != null) {
             reads.add(new TrackedRead.Content(fromRoot(path), depth));
         }
@@ -120,13 +131,70 @@ abstract class AbstractConfigView implements ConfigView {
     public <M extends Message> @Nullable M getIfPresent(String path, Class<M> type) {
         noteContent(path, 0);
         ConfigPath place = absolute(path);
+        return this.<@Nullable M>reading(() -> {
+            Tree tree = tree();
+            return PathMistakes.exists(tree, place) ? cast(path, tree.read(place, 0, readHooks()), type) : null;
+        });
+    }
+
+    /** Reads one state, which a concurrent removal cannot come between. */
+    @Override
+    public <M extends Message> Optional<M> getIfPresent(NodePath<M> node) {
+        String path = CheckedPath.text(this, node.segments);
+        int depth = node.segments.depth();
+        noteContent(path, depth);
+        ConfigPath place = absolute(path);
         return reading(() -> {
             Tree tree = tree();
-            try {
-                return PathWarnings.exists(tree, place) ? cast(path, tree.read(place, 0, readHooks()), type) : null;
-            } catch (NodeNotFoundException e) {
-                return null;
+            return tree.exists(place)
+                    ? Optional.of(cast(path, tree.read(place, depth, readHooks()), node.type()))
+                    : Optional.empty();
+        });
+    }
+
+    @Override
+    public <M extends Message> List<M> list(ContainerPath<M> container, PageRequest page) {
+        String path = CheckedPath.text(this, container.segments);
+        int depth = container.segments.depth();
+        noteContent(path, depth);
+        return cast(path, reading(() -> tree().list(absolute(path), page, depth, readHooks())), container.type());
+    }
+
+    /** Reads the descendants from the state in which it has found their node. */
+    @Override
+    public <M extends Message> Stream<Map.Entry<NodePath<M>, M>> find(NodePattern<M> nodes) {
+        CheckedPath<M> pattern = CheckedPath.of(this, nodes.segments.nodes());
+        note(pattern.changing(), TrackedRead.Matches::new);
+        return steps(() -> {
+            Tree tree = tree();
+            ReadHooks hooks = readHooks();
+            return tree.find(PathPattern.parse(fromRoot(pattern.toString())), pattern.isDeep() ? null : hooks)
+                    .map(node -> {
+                        ConfigPath path = ConfigPath.parse(node.path());
+                        Message message = pattern.isDeep() ? tree.read(path, -1, hooks) : node.message();
+                        return Map.entry(pattern.pathOf(path), cast(node.path(), message, nodes.type()));
+                    });
+        });
+    }
+
+    @Override
+    public <M extends Message> Optional<M> findBy(ContainerPath<M> container, String field, Object value) {
+        ConfigPath place = absolute(CheckedPath.text(this, container.segments));
+        int depth = container.segments.depth();
+        return reading(() -> {
+            Tree tree = tree();
+            UniqueValue wanted = UniqueValue.of(tree.context().rootType(), place, field, value);
+            ConfigPath found = lookUp(tree, wanted);
+            ReadSet reads = reads();
+            if (reads != null) {
+                reads.add(new TrackedRead.Lookup(other -> lookUp(other, wanted)));
+                reads.add(
+                        found == null
+                                ? new TrackedRead.Presence(place.toString())
+                                : new TrackedRead.Content(found.toString(), depth));
             }
+            return Optional.ofNullable(found)
+                    .map(path -> cast(path.toString(), tree.read(path, depth, readHooks()), container.type()));
         });
     }
 
@@ -167,7 +235,7 @@ abstract class AbstractConfigView implements ConfigView {
     @Override
     public List<Message> list(String container, PageRequest page) {
         noteContent(container, 0);
-        return reading(() -> tree().list(absolute(container), page, readHooks()));
+        return reading(() -> tree().list(absolute(container), page, 0, readHooks()));
     }
 
     @Override
@@ -207,7 +275,7 @@ abstract class AbstractConfigView implements ConfigView {
     @Override
     public boolean exists(String path) {
         note(path, TrackedRead.Presence::new);
-        return reading(() -> PathWarnings.exists(tree(), absolute(path)));
+        return reading(() -> PathMistakes.exists(tree(), absolute(path)));
     }
 
     @Override
@@ -218,9 +286,9 @@ abstract class AbstractConfigView implements ConfigView {
         return above == 0 ? found : found.map(node -> new FoundNode(below(node.path(), above), node.message()));
     }
 
-    /** Returns the absolute pattern for one of this view, and warns if it can match nothing. */
+    /** Returns the absolute pattern for one of this view, or throws if it can match nothing. */
     final PathPattern examined(String pattern) {
-        return PathWarnings.examined(tree(), PathPattern.parse(fromRoot(pattern)));
+        return PathMistakes.checked(tree(), PathPattern.parse(fromRoot(pattern)));
     }
 
     final <T> Stream<T> steps(Supplier<Stream<T>> begin) {
@@ -240,15 +308,20 @@ abstract class AbstractConfigView implements ConfigView {
         if (type.isInstance(message)) {
             return type.cast(message);
         }
-        String held = message.getDescriptorForType().getFullName();
+        Message converted = inProgramClasses(path, message);
+        if (type.isInstance(converted)) {
+            return type.cast(converted);
+        }
         throw new TypeMismatchException(
                 fromRoot(path),
-                "holds " + held + " as " + message.getClass().getName() + ", which is not a " + type.getName() + "; "
-                        + remedyForClass());
+                "holds " + message.getDescriptorForType().getFullName() + " as "
+                        + message.getClass().getName() + ", which is not a "
+                        + type.getName()
+                        + "; read it with its actual class; to get generated classes, open the root with a generated message");
     }
 
-    /** Returns the remedy for a read that asks for another class than its message has. */
-    String remedyForClass() {
-        return "read it with its actual class; to get generated classes, open the root with a generated message";
+    /** Returns a node, or a child of a container, as the program has it, if a migration lies between this view and the program. */
+    Message inProgramClasses(String path, Message message) {
+        return message;
     }
 }

@@ -2,11 +2,14 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.WrappingView;
+import io.revtree.internal.fault.NotAContainerException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ResolvedPath;
+import io.revtree.internal.tree.path.PathTranslation;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +36,12 @@ final class CheckedPath<M extends Message> {
         }
         CheckedPath<M> checked = new CheckedPath<>(wanted);
         if (view instanceof AbstractConfigView own) {
-            NodeType root = own.tree().context().rootType();
-            checked.check(own, ResolvedPath.of(root, own.place()).type(), wanted);
+            NodeType stored = own.tree().context().rootType();
+            NodeType program = own.programTypes(stored);
+            checked.check(own, ResolvedPath.of(program, own.place()).type(), wanted);
+            if (program != stored) {
+                PathTranslation.rename(checked.spelled, program, stored);
+            }
         }
         return checked;
     }
@@ -42,6 +49,31 @@ final class CheckedPath<M extends Message> {
     /** Checks a path, and returns it for the string methods. */
     static String text(ConfigView view, TypedSegments<?> wanted) {
         return of(view, wanted).toString();
+    }
+
+    /** Does the same for a method that works on the own fields of a node alone. */
+    static String ofOwnFields(ConfigView view, NodePath<?> node) {
+        if (node.segments.isDeep()) {
+            throw new InvalidPathException(
+                    node.segments.path().toString(),
+                    "this method works on the own fields of a node; leave out deep(), and call it for each descendant that you need");
+        }
+        return text(view, node.segments);
+    }
+
+    /** Returns the typed path of a place in a tree, with its keys spelled as {@link ContainerPath#child} would. */
+    static <M extends Message> NodePath<M> located(NodeType root, ConfigPath found, Class<M> type) {
+        ConfigPath path = ConfigPath.ROOT;
+        NodeType owner = root;
+        for (Iterator<String> segments = found.segments().iterator(); segments.hasNext(); ) {
+            ChildField field = ResolvedPath.field(owner, segments.next(), found);
+            path = path.field(field.name());
+            if (field.isContainer() && segments.hasNext()) {
+                path = path.with(field.key().withSignedNumbers(segments.next()));
+            }
+            owner = field.type();
+        }
+        return new NodePath<>(new TypedSegments<>(path, type, false, false, null));
     }
 
     /** Checks the paths that one was derived from, then its own segments, and then its claims. */
@@ -87,6 +119,15 @@ final class CheckedPath<M extends Message> {
         return wanted.type();
     }
 
+    boolean isDeep() {
+        return wanted.isDeep();
+    }
+
+    /** Returns the pattern of all nodes whose changes count. These must be the segments of {@link TypedSegments#nodes}. */
+    String changing() {
+        return isDeep() ? ConfigPath.parse(toString()).with(PathPattern.ANY).toString() : toString();
+    }
+
     /** Returns the field of each segment; empty for a view without a schema. */
     List<ChildField> fields() {
         return fields;
@@ -110,7 +151,7 @@ final class CheckedPath<M extends Message> {
             }
             path = path.with(segment);
         }
-        return new NodePath<>(new TypedSegments<>(path, type(), false, null));
+        return new NodePath<>(new TypedSegments<>(path, type(), false, false, null));
     }
 
     @Override

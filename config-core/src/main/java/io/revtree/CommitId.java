@@ -3,11 +3,14 @@ package io.revtree;
 import io.revtree.store.BlobId;
 
 /**
- * The id of a commit: a hash of everything in it, including its parents and its tree.
+ * The id of a commit: a hash of everything in it, including its parents and its tree. As a text it is its 64 hex digits, so every
+ * method that takes a revision takes it.
  *
  * @param blob the SHA-256 hash
  */
-public record CommitId(BlobId blob) implements Comparable<CommitId> {
+public record CommitId(BlobId blob) implements CharSequence {
+
+    private static final int HEX_DIGITS = 64;
 
     /**
      * Parses the id of a commit.
@@ -21,8 +24,18 @@ public record CommitId(BlobId blob) implements Comparable<CommitId> {
     }
 
     @Override
-    public int compareTo(CommitId other) {
-        return blob.compareTo(other.blob);
+    public int length() {
+        return HEX_DIGITS;
+    }
+
+    @Override
+    public char charAt(int index) {
+        return toString().charAt(index);
+    }
+
+    @Override
+    public String subSequence(int start, int end) {
+        return toString().substring(start, end);
     }
 
     /** Returns the id as 64 lower-case hex digits. */

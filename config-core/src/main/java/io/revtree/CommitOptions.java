@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.CommitInfo.Leniency;
@@ -77,7 +78,7 @@ public final class CommitOptions {
      *
      * @param name who makes the commits, at most 1 KiB of UTF-8
      * @return the changed options
-     * @throws LimitExceededException if the name is too long
+     * @throws ConfigException if the name is too long
      */
     public CommitOptions author(String name) {
         return with(copy -> copy.author = CommitInfo.checkAuthor(name));
@@ -88,7 +89,7 @@ public final class CommitOptions {
      *
      * @param text why the commits are made, at most 64 KiB of UTF-8
      * @return the changed options
-     * @throws LimitExceededException if the text is too long
+     * @throws ConfigException if the text is too long
      */
     public CommitOptions message(String text) {
         return with(copy -> copy.message = CommitInfo.checkMessage(text));
@@ -105,15 +106,10 @@ public final class CommitOptions {
     }
 
     /**
-     * Returns these options with serializable transactions: the tree ends as if each had run alone at the moment of its commit. Use it if
-     * a write depends on other data that the transaction has read, such as the lowest free number.
-     *
-     * <p>Every read through the transaction counts, also one that finds nothing, and so does every value that an edit overwrites. If others
-     * change any of these meanwhile, {@link ConfigBranch#transact} runs its function again, and a transaction from
-     * {@link ConfigBranch#begin()} has a conflict. {@link ConfigRoot.Builder#serializable} sets this for a whole root.
-     *
-     * <p>Within the function of {@code transact}, the root and its proxies read from the transaction too. Reads of a snapshot do not count.
-     * A separate commit of the function that changes data on which it depends makes {@code transact} throw {@link RejectedChangeException}.
+     * Returns these options with all transactions serializable: the tree ends as if each had run alone at the moment of its commit. The
+     * functions of {@link ConfigBranch#transact} are so by default. This option adds those of a root with
+     * {@link ConfigRoot.Builder#serializable serializable(false)}, and the transactions of {@link ConfigBranch#begin() begin}, which then also
+     * conflict on values that they overwrite without reading them.
      *
      * @return the changed options
      */
@@ -183,7 +179,7 @@ public final class CommitOptions {
     /**
      * Returns these options with each commit rolled back unless it is {@link ConfigRoot#confirmations confirmed} in time. The root keeps
      * the deadline while it is open; see docs/guides/confirming.md. Such a commit throws {@link DeadlineException} if it would replace the
-     * schema, and {@link UnreadableTreeException} if the tree has format version 1.
+     * schema, and {@link ConfigException} if the tree has format version 1.
      *
      * @param time from a second to a day
      * @return the new options
@@ -204,14 +200,8 @@ public final class CommitOptions {
         return with(copy -> copy.deadline = Objects.requireNonNull(within, "the deadline is null"));
     }
 
-    /**
-     * Returns these options with the rights of the author, as a server has them. Other options cannot remove the guard. The rollback
-     * of an unconfirmed commit has none.
-     *
-     * @param rights the guard
-     * @return the changed options
-     */
-    public CommitOptions guardedBy(CommitGuard rights) {
+    /** See {@link io.revtree.internal.bridge.Bridge#guardedBy}. */
+    CommitOptions guardedBy(CommitGuard rights) {
         Guard.Judge judge = (change, secrets, schemaStep, skipped, rollbacks) ->
                 rights.judge(new GuardedChange(change, secrets, schemaStep, skipped, rollbacks));
         return with(copy ->
@@ -241,6 +231,24 @@ public final class CommitOptions {
     /** Returns whether an edit cannot join the commit that a before hook was called for, since that would ignore an option. */
     boolean needsOwnCommit() {
         return values.expected != null || values.deadline != null || values.guard != null;
+    }
+
+    /** Returns the option that a write would lose by joining a transaction with others; null if it can join. */
+    @Nullable
+    String lostIn(CommitOptions outer) {
+        Values other = outer.values;
+        if (values.deadline != null && !values.deadline.equals(other.deadline)) {
+            return "a deadline";
+        }
+        if (values.expected != null && !values.expected.equals(other.expected)) {
+            return "an expected change";
+        }
+        if (values.leniency.compareTo(other.leniency) > 0) {
+            return "relaxed rules";
+        }
+        boolean hasSameRights = (values.guard == null || values.guard.equals(other.guard))
+                && other.keyLimits.containsAll(values.keyLimits);
+        return hasSameRights ? null : "other rights";
     }
 
     /** Returns the keys that a commit may use. */

@@ -7,30 +7,26 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.PreparedApply;
 import io.revtree.internal.check.hooks.Worktree;
+import io.revtree.internal.check.rules.UniqueValue;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
-import io.revtree.internal.commit.branch.RunningFunction;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.commit.write.BranchWriter;
 import io.revtree.internal.commit.write.MigrationCommit;
 import io.revtree.internal.commit.write.PreparedMerge;
 import io.revtree.internal.commit.write.PreparedPatch;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.watch.BranchWatchers;
-import io.revtree.internal.history.watch.FeedEvent;
-import io.revtree.internal.history.watch.PatternHistory;
 import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
-import io.revtree.internal.tree.pattern.PatternCheck;
 import io.revtree.internal.workflow.apply.FolderCommit;
 import java.util.List;
 import java.util.SortedMap;
@@ -44,9 +40,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named branch of the tree. Reads show the newest state that this process knows, including all its own commits;
- * {@link #refresh} fetches those of others. Each edit is a commit of its own. Use {@link #transact} for read-modify-write:
- * an edit applies to whatever the newest state is by then. Thread-safe.
+ * A named branch of the tree. Reads show this process's own commits at once, and those of others a moment later; {@link #refresh} waits for
+ * them. Each edit is a commit of its own, and applies to whatever the newest state is by then, so use {@link #transact} for
+ * read-modify-write. Thread-safe.
  *
  * <p>Every edit can throw {@link ContentionException} if other writers won every attempt, and
  * {@link io.revtree.store.StoreUnavailableException}, and with {@link CommitCheck checks}
@@ -66,7 +62,7 @@ public class ConfigBranch extends TreeEditor {
 
     ConfigBranch(RootParts parts, Branch branch) {
         this(parts, branch, CommitOptions.standard());
-        if (repository.settings().following() == TreeSettings.Choice.ON) {
+        if (repository.settings().following()) {
             watches.follow(branch);
         }
     }
@@ -83,11 +79,7 @@ public class ConfigBranch extends TreeEditor {
         TreeSettings settings = repository.settings();
         this.writer = new BranchWriter(
                 repository, branch, options.keys(settings), message -> options.info(settings, message));
-        this.transactions = new RetriedTransaction(
-                repository,
-                branch,
-                settings.serializable() == TreeSettings.Choice.ON ? options.serializable() : options,
-                parts.outdatedReads());
+        this.transactions = new RetriedTransaction(repository, branch, options, settings.serializable());
     }
 
     /**
@@ -116,25 +108,23 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Returns the newest state that this process knows.
+     * Returns the newest committed state that this process knows. Its reads are never part of a transaction.
      *
      * @return the tree at the head of the branch
+     * @throws SchemaMismatchException if a migration has converted the values of the branch for a newer program
      */
     public ConfigSnapshot head() {
         return snapshot(headToRead());
     }
 
-    /**
-     * Returns the own fields of a node with plain secrets, as {@link ConfigSnapshot#reveal} does for {@link #head}.
-     *
-     * @param <M> the type of the message
-     * @param path the path of a node
-     * @param type the generated class of the node, or {@code Message}
-     * @return the node
-     * @throws SecretException if the root lacks the key, or a secret is spoiled
-     */
-    public <M extends Message> M reveal(String path, Class<M> type) {
-        return head().reveal(path, type);
+    @Override
+    Message revealed(String path, int depth) {
+        Worktree hook = branch.hooks().currentWorktree();
+        if (hook != null) {
+            return revealed(hook, repository, path, depth);
+        }
+        ConfigTransaction running = runningFunction();
+        return running == null ? head().revealed().get(path, depth) : running.revealed(path, depth);
     }
 
     /**
@@ -147,12 +137,11 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Begins a transaction whose commit merges as Git does: if others make the same change meanwhile, the two count as one. Two increments
-     * of a counter can thus add only 1, so use {@link #transact} or {@link CommitOptions#serializable} for read-modify-write. The
-     * transaction reads the newest state in the store.
+     * Begins a transaction on the newest state in the store. Its commit conflicts if others change data that it has read. The rest merges as
+     * in Git, so the same change by two transactions counts as one. Unlike {@link #transact}, it leaves the next try to the caller.
      *
      * @return the transaction, which must be committed or closed
-     * @throws RejectedChangeException in a before hook of this branch; use {@link #transact} there
+     * @throws RejectedChangeException in a before hook or in the function of a transaction of this branch; use {@link #transact} there
      * @throws io.revtree.store.StoreUnavailableException if the head cannot be read
      */
     public ConfigTransaction begin() {
@@ -168,14 +157,14 @@ public class ConfigBranch extends TreeEditor {
      * @throws RevisionNotFoundException if there is no such revision, or this branch does not descend from it
      * @throws PrunedRevisionException if the revision was pruned
      */
-    public ConfigTransaction begin(String revision) {
+    public ConfigTransaction begin(CharSequence revision) {
         return begin(revision, ConfigPath.ROOT);
     }
 
     /** Begins a transaction on an earlier state, whose paths are relative to a node. */
-    final ConfigTransaction begin(String revision, ConfigPath place) {
+    final ConfigTransaction begin(CharSequence revision, ConfigPath place) {
         CommitObject base = repository().find(revision);
-        branch.hooks().refuseInBeforeHook();
+        transactions.checkMayBegin();
         if (!descendsFrom(knownHead(), base) && !descendsFrom(newest(), base)) {
             repository.refs().checkKept(base);
             throw new RevisionNotFoundException("branch '" + name() + "' does not descend from " + revision
@@ -193,7 +182,8 @@ public class ConfigBranch extends TreeEditor {
                 new ConfigTransaction.Base(
                         base, repository.ancestor(base, knownHead().tree())),
                 place,
-                options);
+                options,
+                ReadSet.Isolation.MERGING);
     }
 
     private boolean descendsFrom(BranchHead head, CommitObject base) {
@@ -246,6 +236,17 @@ public class ConfigBranch extends TreeEditor {
         return new ConfigProxy(this, branch.hooks(), locate(absolute(path)), exclusive);
     }
 
+    /**
+     * Does what {@link #proxy(String, boolean)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param exclusive whether this proxy must be the only one of the node
+     * @return the proxy, to be closed after use
+     */
+    public ConfigProxy proxy(NodePath<?> node, boolean exclusive) {
+        return proxy(CheckedPath.text(this, node.segments), exclusive);
+    }
+
     /** Returns the tree's spelling of a node's path. Another process may just have added the node. */
     private ConfigPath locate(ConfigPath path) {
         try {
@@ -257,21 +258,19 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Runs edits in a transaction and commits it, unless the edits ended it themselves. No update is lost: if another commit has
-     * meanwhile changed a value that the edits change, even in the same way, they run again on the newest state. They should therefore
-     * have no effects outside the transaction. An exception from the edits cancels the transaction and is passed on.
+     * Runs edits in a transaction and commits it, unless the edits ended it themselves. The tree ends as if they had run alone: if another
+     * commit has meanwhile changed data that they have read or changed, they run again on the newest state. They should therefore have no
+     * effects outside the transaction. An exception from the edits cancels the transaction and is passed on.
      *
-     * <p>Values that the edits only read may have changed by the time of the commit, unless the transaction is
-     * {@linkplain CommitOptions#serializable serializable} or {@linkplain ConfigTransaction#require(String) requires} them. Content that is
-     * required by its hash, and that the newest state does not have, is a conflict without further tries.
+     * <p>While the edits run, this branch and its proxies are the transaction for the same thread, so methods that use the root can be
+     * composed. A nested {@code transact} joins, and so does one in a before hook: its edits get the outer author and message, and are undone if
+     * it throws. A merge, {@link #commit}, {@link #begin()} and a write with a deadline, an expected change or relaxed rules cannot join, and
+     * throw {@link RejectedChangeException}.
      *
      * <p>After two lost tries, other writers wait while the edits run, so that a busy value or a slow function gets through. There are at
-     * most 40 tries, and none begins later than the commit timeout of the root after the first. Then the conflict or contention of the
-     * last one is thrown.
+     * most 40 tries, and none begins later than the commit timeout of the root after the first.
      *
-     * <p>In a before hook of this branch the edits join the commit that the hook was called for, with its author and
-     * message; either all of them do or none.
-     *
+     * @param <R> the type of the result
      * @param edits reads and edits the transaction; may be called several times
      * @return the result of the last call of {@code edits}
      * @throws MergeConflictException if the last try conflicted
@@ -279,7 +278,31 @@ public class ConfigBranch extends TreeEditor {
      */
     public <R> R transact(Function<ConfigTransaction, R> edits) {
         checkOpen();
-        return transactions.run(edits);
+        Worktree hook = branch.hooks().currentWorktree();
+        if (hook != null && !options.needsOwnCommit()) {
+            repository.checks().refuseInCheck();
+            return ConfigTransaction.inHook(hook, repository, branch, options, edits);
+        }
+        ConfigTransaction outer = functionToJoin();
+        return outer == null ? transactions.commit(edits).value() : outer.nested(options, edits);
+    }
+
+    /**
+     * Runs edits as {@link #transact} does, and returns their result together with their commit. It cannot join another transaction, which has no
+     * commit yet.
+     *
+     * <pre>{@code
+     * CommitResult<Integer> made = root.commit(tx -> allocateVlan(tx, id));
+     * reply(made.value(), made.commit().id());
+     * }</pre>
+     *
+     * @param <R> the type of the result
+     * @param edits reads and edits the transaction; may be called several times
+     * @return the result of the last call of {@code edits}, and the commit
+     * @throws RejectedChangeException in a before hook or in the function of a transaction of this branch
+     */
+    public <R> CommitResult<R> commit(Function<ConfigTransaction, R> edits) {
+        return transactions.commit(edits);
     }
 
     /**
@@ -290,16 +313,13 @@ public class ConfigBranch extends TreeEditor {
      * @throws ContentionException if other writers won the last try
      */
     public void transactVoid(Consumer<ConfigTransaction> edits) {
-        transact(transaction -> {
-            edits.accept(transaction);
-            return name();
-        });
+        transact(ConfigTransaction.returningItself(edits));
     }
 
     /**
      * Prepares edits for a preview or a commit. {@link PreparedCommit#submit} runs them with the retries of
      * {@link #transact}, and {@link PreparedCommit#preview} runs them once, on the newest state in the store. Neither
-     * can be called in a before hook.
+     * can be called in a before hook, or in the function of a transaction.
      *
      * <p>On a branch without hooks, a few edits that conflict with a concurrent commit run again at once, on the state
      * that this commit will leave. Other commits wait meanwhile, for at most the time of a hook. So many threads can
@@ -320,46 +340,38 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Prepares a {@link #merge(String, Function) merge} for a preview or a commit.
+     * Prepares a {@link #merge(CharSequence, Function) merge} for a preview or a commit.
      *
      * @param revision a branch, a tag or a commit; the commit that it names now is merged, also if it moves later
      * @param decide returns which side a conflict takes
      * @return the merge, which has not run yet
      * @throws RevisionNotFoundException if there is no such revision
      */
-    public PreparedCommit prepareMerge(String revision, Function<Conflict, MergeChoice> decide) {
+    public PreparedCommit prepareMerge(CharSequence revision, Function<Conflict, MergeChoice> decide) {
         checkOpen();
-        return new PreparedMerge(writer, revision, decide, null);
+        return new PreparedMerge(writer, revision.toString(), decide, null);
     }
 
-    /**
-     * Prepares a {@link #merge(String) merge} whose commit is announced before it is sent. A caller that records the id can tell after
-     * a crash whether the merge has landed.
-     *
-     * @param revision the commit to merge, which is looked up now
-     * @param announcer gets the new head of each attempt, while other commits of this branch wait. If it throws, nothing is sent
-     * @return the merge, which has not run yet
-     * @throws RevisionNotFoundException if there is no such revision
-     */
-    public PreparedCommit prepareAnnouncedMerge(String revision, Consumer<Commit> announcer) {
+    /** See {@link io.revtree.internal.bridge.Bridge#prepareAnnouncedMerge}. */
+    PreparedCommit prepareAnnouncedMerge(String revision, Consumer<Commit> announcer) {
         checkOpen();
         return new PreparedMerge(writer, revision, ThreeWayMerge.UNDECIDED, announcer);
     }
 
     /**
-     * Prepares a {@link #revert(String, Function) revert} for a preview or a commit.
+     * Prepares a {@link #revert(CharSequence, Function) revert} for a preview or a commit.
      *
      * @param revision the commit to undo, which is looked up now
      * @param decide returns which side a conflict takes
      * @return the revert, which has not run yet
      * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
      */
-    public PreparedCommit prepareRevert(String revision, Function<Conflict, MergeChoice> decide) {
+    public PreparedCommit prepareRevert(CharSequence revision, Function<Conflict, MergeChoice> decide) {
         return prepareRevert(List.of(revision), decide);
     }
 
     /**
-     * Prepares a {@link #revert(String, Function) revert} of several commits, which makes one commit or none. The commits are undone
+     * Prepares a {@link #revert(CharSequence, Function) revert} of several commits, which makes one commit or none. The commits are undone
      * newest first. If there are several, each conflict {@linkplain Conflict#reverted names its commit}.
      *
      * <p>The preview and the commit throw {@link RejectedChangeException} if a commit has moved a node, and a reconciler could not
@@ -371,29 +383,31 @@ public class ConfigBranch extends TreeEditor {
      * @throws RevisionNotFoundException if a commit does not exist, or is the one that created the tree
      * @throws IllegalArgumentException if there is no revision, or there are more than 100
      */
-    public PreparedCommit prepareRevert(List<String> revisions, Function<Conflict, MergeChoice> decide) {
+    public PreparedCommit prepareRevert(
+            List<? extends CharSequence> revisions, Function<Conflict, MergeChoice> decide) {
         checkOpen();
-        return PreparedPatch.revert(writer, revisions, decide);
+        return PreparedPatch.revert(
+                writer, revisions.stream().map(CharSequence::toString).toList(), decide);
     }
 
     /**
-     * Prepares a {@link #cherryPick(String, Function) cherry-pick} for a preview or a commit.
+     * Prepares a {@link #cherryPick(CharSequence, Function) cherry-pick} for a preview or a commit.
      *
      * @param revision the commit to apply, which is looked up now
      * @param decide returns which side a conflict takes
      * @return the cherry-pick, which has not run yet
      * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
      */
-    public PreparedCommit prepareCherryPick(String revision, Function<Conflict, MergeChoice> decide) {
+    public PreparedCommit prepareCherryPick(CharSequence revision, Function<Conflict, MergeChoice> decide) {
         checkOpen();
-        return PreparedPatch.cherryPick(writer, revision, decide);
+        return PreparedPatch.cherryPick(writer, revision.toString(), decide);
     }
 
     /**
      * Prepares to merge the files of a folder into this branch, as one commit. The base of the merge is the content that the folder
      * last applied, or else the commit of its export; docs/reference/files.md has the rules. A preview writes nothing.
      *
-     * <p>The preview and the commit throw {@link FolderException} if the files do not fit the patterns, or if a value differs and there
+     * <p>The preview and the commit throw {@link ConfigException} if the files do not fit the patterns, or if a value differs and there
      * is no base; and {@link SecretException} for a plain secret. The commit needs format version 2.
      *
      * @param folder the files
@@ -454,14 +468,14 @@ public class ConfigBranch extends TreeEditor {
      * that have one.
      *
      * <p>A migration that can be repeated, as at each start, needs a {@linkplain Migration#named name}. Otherwise each run applies its
-     * mappings again. The {@linkplain PreparedMigration#warnings warnings} are logged.
+     * mappings again. The {@linkplain Migration.Prepared#warnings warnings} are logged.
      *
      * @param migration the new schema, and the instructions for its fields
      * @return the new commit, or the head if the branch has the name already, or nothing changes
      * @throws SchemaMismatchException if a removed field has values and is not dropped, if the new schema changes a key or a
      *     secret, or if the tree has format version 1
      * @throws DeadlineException if a commit of this branch is not confirmed
-     * @throws ReconcilerException if a reconciler would get other input and is not paused, or would lose its targets
+     * @throws ConfigException if a reconciler would get other input and is not paused, or would lose its targets
      * @throws RuleViolationException if values do not fit their new types, or the result breaks a rule
      */
     public Commit migrate(Migration migration) {
@@ -475,8 +489,8 @@ public class ConfigBranch extends TreeEditor {
      * @param progress receives the number of nodes that were read so far
      * @return the migration, which has not read anything yet
      */
-    public PreparedMigration prepareMigration(Migration migration, LongConsumer progress) {
-        return new PreparedMigration(migrationCommit(migration.planner(), progress));
+    public Migration.Prepared prepareMigration(Migration migration, LongConsumer progress) {
+        return new Migration.Prepared(migrationCommit(migration.planner(), progress));
     }
 
     final MigrationCommit migrationCommit(MigrationPlanner planner, LongConsumer progress) {
@@ -499,12 +513,22 @@ public class ConfigBranch extends TreeEditor {
      * Returns the commits of {@link #log()} that changed a node, anything below it, or a container. That includes
      * merges which brought such a change. The stream is empty if there never was a node at the path.
      *
-     * @param path the path of a node or a container
+     * @param path a node, a container, or a pattern with wildcards
      * @return the commits; close the stream if it is not read to the end
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public Stream<Commit> log(String path) {
         return head().log(path);
+    }
+
+    /**
+     * Returns the commits of {@link #log()} that changed typed nodes: those of {@link #history(NodePattern)}, without reading the changes.
+     *
+     * @param nodes the nodes, whose descendants count only after {@link NodePattern#deep deep()}
+     * @return the commits; close the stream if it is not read to the end
+     */
+    public Stream<Commit> log(NodePattern<?> nodes) {
+        return head().log(nodes);
     }
 
     /**
@@ -521,22 +545,74 @@ public class ConfigBranch extends TreeEditor {
 
     /**
      * Returns the changes of the nodes that match a pattern, newest first: the changes that
-     * {@link #watch(String, ConfigListener)} would have reported, in reverse. The stream is lazy, and reads each commit
-     * of {@link #log()}.
+     * {@link #watch(String, Consumer)} would have reported, in reverse. The stream is lazy.
      *
      * @param pattern a path with wildcards, as for {@link #find(String)}; a container stands for its children
      * @return a {@link Committed} for each commit that changed something there, or a {@link Skipped} where commits
      *     before it were pruned; never a {@link Resync}. Close the stream if it is not read to the end
      */
     public Stream<ConfigEvent> history(String pattern) {
-        BranchHead head = headToRead();
-        PathPattern wanted = PathWarnings.examined(
-                head.tree(),
-                PatternCheck.orChildren(
-                        PathPattern.parse(fromRoot(pattern)),
-                        head.tree().context().rootType()));
-        HistoryCuts _ = repository.commits().reloadCuts(); // another process may have pruned
-        return new PatternHistory(repository, wanted).of(head.commit()).map(this::event);
+        return head().past().events(pattern);
+    }
+
+    /**
+     * Returns the typed changes of some nodes, newest first: the events of {@link #watch(NodePattern, Consumer)}, in reverse. The stream is lazy,
+     * and the index of history leads to the commits.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes. After {@link NodePattern#deep deep()}, each change has a whole subtree before and after it, so use
+     *     {@link #history(LogQuery)} for large ones
+     * @return an event for each commit that changed one of them; close the stream if it is not read to the end
+     */
+    public <M extends Message> Stream<TypedEvent<M>> history(NodePattern<M> nodes) {
+        return head().history(nodes);
+    }
+
+    /**
+     * Returns the events of {@link #history(NodePattern)} whose commits a query selects.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes
+     * @param query the authors, period and message
+     * @return an event for each commit; close the stream if it is not read to the end
+     */
+    public <M extends Message> Stream<TypedEvent<M>> history(NodePattern<M> nodes, LogQuery query) {
+        return head().history(nodes, query);
+    }
+
+    /**
+     * Returns the first page of {@link #history(NodePattern, LogQuery)}. The snapshot at its {@link TypedEvent.Page#next next} commit has the
+     * following one, whatever is committed meanwhile.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes
+     * @param query the authors, period and message
+     * @param limit greatest number of commits on the page, at least 1
+     * @return the page
+     */
+    public <M extends Message> TypedEvent.Page<M> history(NodePattern<M> nodes, LogQuery query, int limit) {
+        return head().history(nodes, query, limit);
+    }
+
+    /**
+     * Returns the commits of {@link #log(LogQuery)}, each with its changes at the path of the query: one for each node, of any type.
+     *
+     * @param query the path, authors, period and message
+     * @return an event for each commit; close the stream if it is not read to the end
+     */
+    public Stream<TypedEvent<Message>> history(LogQuery query) {
+        return head().history(query);
+    }
+
+    /**
+     * Returns the first page of {@link #history(LogQuery)}.
+     *
+     * @param query the path, authors, period and message
+     * @param limit greatest number of commits on the page, at least 1
+     * @return the page
+     */
+    public TypedEvent.Page<Message> history(LogQuery query, int limit) {
+        return head().history(query, limit);
     }
 
     /**
@@ -552,6 +628,16 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
+     * Does what {@link #blame(String)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @return the commits by the names of the fields
+     */
+    public SortedMap<String, Commit> blame(NodePath<?> node) {
+        return blame(CheckedPath.ofOwnFields(this, node));
+    }
+
+    /**
      * Restores a node and everything below it to an earlier revision, as a new commit. If the node did not exist then,
      * it is removed. The node above must exist.
      *
@@ -559,12 +645,50 @@ public class ConfigBranch extends TreeEditor {
      *
      * @param path the path of a node or a container
      * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
-     * @return the new commit, or the head if nothing changes
+     * @return the new commit, or the head if nothing changes. In the function of a transaction, it is the commit on which that began
      * @throws RevisionNotFoundException if there is no such revision
      * @throws ShiftedElementException if a position in the path may belong to another element by now
      */
-    public Commit restore(String path, String revision) {
-        return writer.restore(absolute(path), revision);
+    public Commit restore(String path, CharSequence revision) {
+        ConfigTransaction outer = functionToJoin();
+        if (outer == null) {
+            return inTime(() -> writer.restore(absolute(path), revision.toString()));
+        }
+        outer.restore(path, revision);
+        return outer.base().commit().commit();
+    }
+
+    /**
+     * Does what {@link #restore(String, CharSequence)} does, for a typed path. Without {@link NodePath#deep deep()}, a node that exists in both
+     * states keeps its children as they are.
+     *
+     * @param node the path of the node
+     * @param revision the state to restore
+     * @return the new commit, or the head if nothing changes
+     */
+    public Commit restore(NodePath<?> node, CharSequence revision) {
+        if (node.segments.isDeep()) {
+            return restore(CheckedPath.text(this, node.segments), revision);
+        }
+        ConfigTransaction outer = functionToJoin();
+        if (outer == null) {
+            return prepare(transaction -> transaction.restore(node, revision))
+                    .submit()
+                    .commit();
+        }
+        outer.restore(node, revision);
+        return outer.base().commit().commit();
+    }
+
+    /**
+     * Does what {@link #restore(String, CharSequence)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param revision the state to restore
+     * @return the new commit, or the head if nothing changes
+     */
+    public Commit restore(ContainerPath<?> container, CharSequence revision) {
+        return restore(CheckedPath.text(this, container.segments), revision);
     }
 
     /**
@@ -582,6 +706,17 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
+     * Does what {@link #move(String, String)} does, for a typed path.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param renamed its path with the new key
+     */
+    public <M extends Message> void move(NodePath<M> node, NodePath<M> renamed) {
+        move(CheckedPath.text(this, node.segments), CheckedPath.text(this, renamed.segments));
+    }
+
+    /**
      * Undoes the change of one commit, as a new commit. For a merge, it undoes everything that the merge brought to its
      * first parent. The merged commits still count as merged, so merging them again brings nothing.
      *
@@ -590,12 +725,12 @@ public class ConfigBranch extends TreeEditor {
      * @throws MergeConflictException if a place that the commit changed was changed again since
      * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
      */
-    public Commit revert(String revision) {
+    public Commit revert(CharSequence revision) {
         return revert(revision, ThreeWayMerge.UNDECIDED);
     }
 
     /**
-     * Undoes the change of one commit as {@link #revert(String)} does, and decides conflicts.
+     * Undoes the change of one commit as {@link #revert(CharSequence)} does, and decides conflicts.
      *
      * @param revision the commit to undo
      * @param decide returns which side a conflict takes. It can be called again for a newer head, must be quick, and
@@ -603,32 +738,8 @@ public class ConfigBranch extends TreeEditor {
      * @return the new commit, or the head if nothing changes
      * @throws MergeConflictException if conflicts are left
      */
-    public Commit revert(String revision, Function<Conflict, MergeChoice> decide) {
-        return prepareRevert(revision, decide).submit().commit();
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #revert(String)} would have now. Before hooks and checks are
-     * called, and nothing is written.
-     *
-     * @param revision the commit to undo
-     * @return the changes against the newest state of the branch, and the conflicts
-     * @throws RejectedChangeException if a before hook refuses the change
-     */
-    public ConfigPreview previewRevert(String revision) {
-        return previewRevert(revision, ThreeWayMerge.UNDECIDED);
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #revert(String, Function)} would have now.
-     *
-     * @param revision the commit to undo
-     * @param decide returns which side a conflict takes
-     * @return the changes against the newest state of the branch, and the conflicts that are left
-     * @throws RejectedChangeException if a before hook refuses the change
-     */
-    public ConfigPreview previewRevert(String revision, Function<Conflict, MergeChoice> decide) {
-        return prepareRevert(revision, decide).preview();
+    public Commit revert(CharSequence revision, Function<Conflict, MergeChoice> decide) {
+        return inTime(() -> prepareRevert(revision, decide).submit().commit());
     }
 
     /**
@@ -641,12 +752,12 @@ public class ConfigBranch extends TreeEditor {
      * @throws MergeConflictException if this branch has something else at a place that the commit changed
      * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
      */
-    public Commit cherryPick(String revision) {
+    public Commit cherryPick(CharSequence revision) {
         return cherryPick(revision, ThreeWayMerge.UNDECIDED);
     }
 
     /**
-     * Applies the change of one commit as {@link #cherryPick(String)} does, and decides conflicts.
+     * Applies the change of one commit as {@link #cherryPick(CharSequence)} does, and decides conflicts.
      *
      * @param revision the commit to apply, from any branch
      * @param decide returns which side a conflict takes. It can be called again for a newer head, must be quick, and
@@ -654,32 +765,8 @@ public class ConfigBranch extends TreeEditor {
      * @return the new commit, or the head if nothing changes
      * @throws MergeConflictException if conflicts are left
      */
-    public Commit cherryPick(String revision, Function<Conflict, MergeChoice> decide) {
-        return prepareCherryPick(revision, decide).submit().commit();
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #cherryPick(String)} would have now. Before hooks and
-     * checks are called, and nothing is written.
-     *
-     * @param revision the commit to apply, from any branch
-     * @return the changes against the newest state of the branch, and the conflicts
-     * @throws RejectedChangeException if a before hook refuses the change
-     */
-    public ConfigPreview previewCherryPick(String revision) {
-        return previewCherryPick(revision, ThreeWayMerge.UNDECIDED);
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #cherryPick(String, Function)} would have now.
-     *
-     * @param revision the commit to apply, from any branch
-     * @param decide returns which side a conflict takes
-     * @return the changes against the newest state of the branch, and the conflicts that are left
-     * @throws RejectedChangeException if a before hook refuses the change
-     */
-    public ConfigPreview previewCherryPick(String revision, Function<Conflict, MergeChoice> decide) {
-        return prepareCherryPick(revision, decide).preview();
+    public Commit cherryPick(CharSequence revision, Function<Conflict, MergeChoice> decide) {
+        return inTime(() -> prepareCherryPick(revision, decide).submit().commit());
     }
 
     /**
@@ -696,7 +783,7 @@ public class ConfigBranch extends TreeEditor {
      * <p>Commits that others make on the branch meanwhile are merged too. It is safe to merge again after an unknown
      * outcome.
      *
-     * <p>To resolve conflicts, decide them by {@link #merge(String, Function)}. Or make both sides equal at the
+     * <p>To resolve conflicts, decide them by {@link #merge(CharSequence, Function)}. Or make both sides equal at the
      * reported places, by edits or {@link #restore} on either side, and merge again.
      *
      * @param from a branch, a tag or a commit
@@ -707,16 +794,16 @@ public class ConfigBranch extends TreeEditor {
      * @throws MergeConflictException if both sides changed the same place differently; it lists all such places. After
      *     criss-cross merges there can be several best common ancestors; places where these lead to different results
      *     conflict too.
-     * @throws NoCommonAncestorException if the two have no common ancestor
+     * @throws ConfigException if the two have no common ancestor
      * @throws SchemaMismatchException if the schemas of the two contradict each other or the program's, or if none of
      *     these covers both sides
      */
-    public Commit merge(String from) {
+    public Commit merge(CharSequence from) {
         return merge(from, ThreeWayMerge.UNDECIDED);
     }
 
     /**
-     * Merges a revision into this branch as {@link #merge(String)} does, and decides conflicts. A oneof is one
+     * Merges a revision into this branch as {@link #merge(CharSequence)} does, and decides conflicts. A oneof is one
      * conflict. Where one side removed a node, the choice is for the node and everything below it.
      *
      * <pre>{@code
@@ -729,124 +816,108 @@ public class ConfigBranch extends TreeEditor {
      * @return the head of the branch after the merge
      * @throws MergeConflictException if conflicts are left
      */
-    public Commit merge(String from, Function<Conflict, MergeChoice> decide) {
-        return prepareMerge(from, decide).submit().commit();
+    public Commit merge(CharSequence from, Function<Conflict, MergeChoice> decide) {
+        return inTime(() -> prepareMerge(from, decide).submit().commit());
     }
 
     /**
-     * Returns the changes and the conflicts that {@link #merge(String)} would have now. Before hooks and checks are
+     * Returns the changes and the conflicts that {@link #merge(CharSequence)} would have now. Before hooks and checks are
      * called, and nothing is written.
      *
      * @param from a branch, a tag or a commit
      * @return the changes against the newest state of the branch, and the conflicts
      * @throws RejectedChangeException if a before hook refuses the change
      */
-    public ConfigPreview previewMerge(String from) {
-        return previewMerge(from, ThreeWayMerge.UNDECIDED);
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #merge(String, Function)} would have now.
-     *
-     * @param from a branch, a tag or a commit
-     * @param decide returns which side a conflict takes
-     * @return the changes against the newest state of the branch, and the conflicts that are left
-     * @throws RejectedChangeException if a before hook refuses the change
-     */
-    public ConfigPreview previewMerge(String from, Function<Conflict, MergeChoice> decide) {
-        return prepareMerge(from, decide).preview();
+    public ConfigPreview previewMerge(CharSequence from) {
+        return prepareMerge(from, ThreeWayMerge.UNDECIDED).preview();
     }
 
     /**
      * Calls a listener for each commit to this branch that changes a matching node, whichever process makes it. It
-     * starts after the newest state that this process knows. Events come in the order of commits, each exactly once.
+     * starts after the newest state that this process knows. Events come in the order of commits, each exactly once, and one at a time. A listener may
+     * read and edit the tree. If it throws, the exception is logged and passed to the root's observer, and the event counts as delivered.
      * docs/reference/callbacks.md has the rules.
      *
      * @param pattern a path with wildcards, as for {@link #find(String)}
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch. No call begins after it was closed. Closing waits for a call that is running in another
      *     thread, up to the builder's {@code hookTimeout}
+     * @throws NodeNotFoundException if the schema has nothing that matches
      */
-    public Registration watch(String pattern, ConfigListener listener) {
-        checkOpen();
-        return watches.fromNow(branch, PathPattern.parse(fromRoot(pattern)), news -> listener.changed(event(news)));
+    public Registration watch(String pattern, Consumer<ConfigEvent> listener) {
+        return watch(listeners().of(this, pattern, listener));
     }
 
     /**
-     * Calls a listener as {@link #watch(String, ConfigListener)} does, starting after a given commit. A program that
+     * Calls a listener as {@link #watch(String, Consumer)} does, starting after a given commit. A program that
      * was restarted continues where it stopped. If the commit no longer exists, the branch no longer descends from it
      * along first parents, or commits after it were pruned, the first event is a {@link Resync}.
      *
      * @param pattern a path with wildcards, as for {@link #find(String)}
      * @param from the last commit that the listener knows: {@link ConfigEvent#upTo} of its last event
-     * @param listener called in a thread of the root's executor
-     * @return ends the watch, as for {@link #watch(String, ConfigListener)}
+     * @param listener called in a virtual thread, or in one of the root's executor
+     * @return ends the watch, as for {@link #watch(String, Consumer)}
      */
-    public Registration watch(String pattern, CommitId from, ConfigListener listener) {
-        checkOpen();
-        return watches.after(branch, PathPattern.parse(fromRoot(pattern)), from, news -> listener.changed(event(news)));
+    public Registration watch(String pattern, CommitId from, Consumer<ConfigEvent> listener) {
+        return watch(listeners().of(this, pattern, listener), from);
     }
 
     /**
-     * Calls a listener as {@link #watch(String, ConfigListener)} does, with the whole state first: the first event is a
+     * Calls a listener as {@link #watch(String, Consumer)} does, with the whole state first: the first event is a
      * {@link Resync} with the newest state that this process knows. Every later event is newer, with no gap.
      *
      * @param pattern a path with wildcards, as for {@link #find(String)}
-     * @param listener called in a thread of the root's executor
-     * @return ends the watch, as for {@link #watch(String, ConfigListener)}
+     * @param listener called in a virtual thread, or in one of the root's executor
+     * @return ends the watch, as for {@link #watch(String, Consumer)}
      */
-    public Registration watchState(String pattern, ConfigListener listener) {
-        checkOpen();
-        return watches.fromState(branch, PathPattern.parse(fromRoot(pattern)), news -> listener.changed(event(news)));
+    public Registration watchState(String pattern, Consumer<ConfigEvent> listener) {
+        return watchState(listeners().of(this, pattern, listener));
     }
 
     /**
-     * Calls a listener with the typed changes of each commit, as {@link #watch(String, ConfigListener)} does.
+     * Calls a listener with the typed changes of each commit, as {@link #watch(String, Consumer)} does.
      *
      * @param <M> the type of the nodes
      * @param nodes a path, or a pattern such as {@link ContainerPath#each}
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch
      * @throws InvalidPathException if the nodes lie within an element of a container without keys
      */
     public <M extends Message> Registration watch(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
-        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
-        return watch(typed.pattern(), typed);
+        return watch(listeners().of(this, nodes, listener));
     }
 
     /**
-     * Calls a listener with typed changes, starting after a given commit, as {@link #watch(String, CommitId, ConfigListener)} does.
+     * Calls a listener with typed changes, starting after a given commit, as {@link #watch(String, CommitId, Consumer)} does.
      *
      * @param <M> the type of the nodes
      * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
      * @param from the last commit that the listener knows
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch
      */
     public <M extends Message> Registration watch(
             NodePattern<M> nodes, CommitId from, Consumer<TypedEvent<M>> listener) {
-        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
-        return watch(typed.pattern(), from, typed);
+        return watch(listeners().of(this, nodes, listener), from);
     }
 
     /**
-     * Calls a listener with all matching nodes first, and then with typed changes, as {@link #watchState(String, ConfigListener)} does.
+     * Calls a listener with all matching nodes first, and then with typed changes, as {@link #watchState(String, Consumer)} does.
      *
      * @param <M> the type of the nodes
      * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch
      */
     public <M extends Message> Registration watchState(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
-        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
-        return watchState(typed.pattern(), typed);
+        return watchState(listeners().of(this, nodes, listener));
     }
 
     /**
      * Returns how far a watch has come: the last commit that its listener is done with, or that changed nothing it
      * watches. A program that stores it can continue there, even if the last event was long ago.
      *
-     * @param watch what {@link #watch(String, ConfigListener)} or its like returned, on any branch or proxy
+     * @param watch what {@link #watch(String, Consumer)} or its like returned, on any branch or proxy
      * @return the id of the commit; null if the listener has not had the state that it begins with
      * @throws IllegalArgumentException if the registration is not a watch
      */
@@ -855,7 +926,7 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Checks that a path or a pattern can match a node, now or later. A watch of one that cannot would wait forever.
+     * Checks that a path or a pattern can match a node, now or later, before a check or a search first uses it.
      *
      * @param pattern a path with wildcards, as for {@link #find(String)}
      * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
@@ -865,15 +936,20 @@ public class ConfigBranch extends TreeEditor {
         tree().check(PathPattern.parse(fromRoot(pattern)));
     }
 
-    private ConfigEvent event(FeedEvent news) {
-        if (news instanceof FeedEvent.Step step) {
-            return new Committed(step.commit(), step.changes());
-        }
-        if (news instanceof FeedEvent.Leap leap) {
-            return new Skipped(leap.from(), leap.to(), leap.changes());
-        }
-        FeedEvent.State state = (FeedEvent.State) news;
-        return new Resync(new ConfigSnapshot(repository, index, state.commit(), state.tree()));
+    final BranchListeners listeners() {
+        return new BranchListeners(repository, index);
+    }
+
+    final Registration watch(BranchListeners.Watch watch) {
+        return watches.fromNow(branch, watch.pattern(), watch.listener());
+    }
+
+    final Registration watch(BranchListeners.Watch watch, CommitId from) {
+        return watches.after(branch, watch.pattern(), from, watch.listener());
+    }
+
+    final Registration watchState(BranchListeners.Watch watch) {
+        return watches.fromState(branch, watch.pattern(), watch.listener());
     }
 
     /** Calls the function on the state that the commit is made on, so that it need not be tried again. */
@@ -883,7 +959,10 @@ public class ConfigBranch extends TreeEditor {
         if (branch.hooks().currentWorktree() != null) {
             return super.compute(path, field, change, strict);
         }
-        return writer.compute(new EditDescription("update", path).message(), path, change, strict);
+        ConfigTransaction outer = functionToJoin();
+        return outer == null
+                ? writer.compute(new EditDescription("update", path).message(), path, change, strict)
+                : outer.compute(path, field, change, strict);
     }
 
     @Override
@@ -891,41 +970,75 @@ public class ConfigBranch extends TreeEditor {
         if (options.needsOwnCommit()) {
             branch.hooks().refuseInBeforeHook(); // the edit would join another commit, and land whatever it changes
         }
-        writer.edit(description::message, edit);
+        ConfigTransaction outer = functionToJoin();
+        if (outer == null) {
+            writer.edit(description::message, edit);
+        } else {
+            outer.make(description, edit);
+        }
+    }
+
+    /** Runs a write whose reads count towards the time limit of its commit. */
+    private Commit inTime(Supplier<Commit> write) {
+        return repository.until(repository.commitDeadline(), write);
+    }
+
+    /** Returns the transaction whose function this thread runs, unless a before hook has its own worktree; else null. */
+    private @Nullable ConfigTransaction runningFunction() {
+        return branch.hooks().functions().transaction() instanceof ConfigTransaction running
+                        && branch.hooks().currentWorktree() == null
+                ? running
+                : null;
+    }
+
+    /** Returns the same for a write, or throws if that cannot join. */
+    private @Nullable ConfigTransaction functionToJoin() {
+        checkOpen();
+        ConfigTransaction running = runningFunction();
+        if (running != null) {
+            branch.hooks().refuseInBeforeHook(); // within a function that the transaction calls, as for a decision
+            running.admit(options);
+        }
+        return running;
     }
 
     @Override
     final Tree tree() {
         checkOpen();
-        Worktree read = worktreeToRead();
-        return read == null ? branch.head().tree() : read.tree();
+        Worktree joined = joined();
+        return joined == null ? branch.headToRead().tree() : joined.tree();
     }
 
-    /** Returns the transaction that the reads of this thread belong to: that of a before hook, or of a serializable function. */
-    private @Nullable Worktree worktreeToRead() {
-        Worktree joined = branch.hooks().currentWorktree();
-        return joined == null ? RunningFunction.serializableWorktree(branch) : joined;
+    /** Returns the worktree that this branch is for this thread: that of a before hook, or of a function; null if there is none. */
+    private @Nullable Worktree joined() {
+        Worktree hook = branch.hooks().currentWorktree();
+        return hook == null && branch.hooks().functions().transaction() instanceof ConfigTransaction running
+                ? running.worktree()
+                : hook;
     }
 
     @Override
     final @Nullable ReadSet reads() {
-        Worktree joined = branch.hooks().currentWorktree();
+        Worktree joined = joined();
         return joined == null ? null : joined.reads();
     }
 
     @Override
-    final @Nullable ReadSet readsOfThread() {
-        Worktree read = worktreeToRead();
-        return read == null ? null : read.reads();
+    final @Nullable ConfigPath lookUp(Tree tree, UniqueValue wanted) {
+        return branch.lookUp(wanted, tree);
     }
 
     /** Reads once more from the newest state if the known one was pruned and collected meanwhile. */
     @Override
     <R extends @Nullable Object> R reading(Supplier<R> reading) {
-        BranchHead known = headToRead();
+        BranchHead known = knownHead();
         try {
             return reading.get();
         } catch (CorruptObjectException e) {
+            ConfigTransaction running = runningFunction();
+            if (running != null) {
+                throw running.explaining().apply(e);
+            }
             if (newest() == known) {
                 throw e;
             }
@@ -935,7 +1048,9 @@ public class ConfigBranch extends TreeEditor {
 
     @Override
     Function<CorruptObjectException, RuntimeException> explaining() {
-        CommitObject read = knownHead().commit();
+        ConfigTransaction running = runningFunction();
+        CommitObject read =
+                running == null ? knownHead().commit() : running.base().commit();
         return damage -> repository.explained(read, damage);
     }
 
@@ -945,9 +1060,8 @@ public class ConfigBranch extends TreeEditor {
     }
 
     private BranchHead headToRead() {
-        BranchHead known = knownHead();
-        parts.staleReads().reading(branch);
-        return known;
+        checkOpen();
+        return branch.headToRead();
     }
 
     final BranchHead knownHead() {
@@ -977,6 +1091,10 @@ public class ConfigBranch extends TreeEditor {
 
     final BranchWatchers watches() {
         return watches;
+    }
+
+    final Branch branch() {
+        return branch;
     }
 
     final CommitOptions options() {

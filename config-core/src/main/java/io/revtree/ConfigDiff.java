@@ -1,10 +1,12 @@
 package io.revtree;
 
+import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.ComparedTrees;
+import io.revtree.internal.commit.repository.ProgramClasses;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.watch.WatchedPatterns;
 import io.revtree.internal.proto.schema.NodeType;
@@ -17,7 +19,7 @@ import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.inherit.EffectiveTree;
-import io.revtree.internal.tree.path.PathWarnings;
+import io.revtree.internal.tree.path.PathMistakes;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -25,6 +27,7 @@ import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +53,7 @@ public final class ConfigDiff {
      * @param stored returns them as they are stored
      * @param types a tree with the types of the changes
      * @param similar returns a similar tree that is in the store
+     * @param classes converts the changes if both states are from before a migration of the program
      */
     private record States(
             Function<ConfigPath, ComparedTrees> trees,
@@ -57,7 +61,8 @@ public final class ConfigDiff {
             Tree types,
             SchemaPair schemas,
             RulesBySchema rules,
-            Supplier<Tree> similar) {
+            Supplier<Tree> similar,
+            ProgramClasses classes) {
 
         EffectiveChange effective(ComparedTrees both) {
             return rules.effective(schemas.converted(), both.from(), both.to(), similar.get());
@@ -85,7 +90,9 @@ public final class ConfigDiff {
     static ConfigDiff of(Tree from, Tree to, SchemaPair schemas, RulesBySchema rules, Supplier<Tree> similar) {
         ComparedTrees both = ComparedTrees.of(from, to);
         return new ConfigDiff(
-                new States(path -> both, () -> both, both.to(), schemas, rules, similar), List.of(), null);
+                new States(path -> both, () -> both, both.to(), schemas, rules, similar, ProgramClasses.SAME),
+                List.of(),
+                null);
     }
 
     /** Compares two commits. One from before a migration is converted. */
@@ -95,12 +102,23 @@ public final class ConfigDiff {
         SchemaPair schemas = repository.schemas().pair(from.schema(), to.schema());
         RulesBySchema rules = repository.checks().rules();
         Function<ConfigPath, ComparedTrees> converted = ComparedTrees.acrossMigrations(repository, from, to);
-        if (converted == null) {
-            return of(before, after, schemas, rules, () -> after);
-        }
-        Tree newer = ComparedTrees.isBackwards(repository, from, to) ? before : after;
+        Supplier<ComparedTrees> stored = () -> ComparedTrees.of(before, after);
+        ComparedTrees both = converted == null ? stored.get() : null;
+        boolean isBackwards = both == null && ComparedTrees.isBackwards(repository, from, to);
+        Tree newer = isBackwards ? before : after;
+        Tree types = both == null ? newer : both.to();
         return new ConfigDiff(
-                new States(converted, () -> ComparedTrees.of(before, after), newer, schemas, rules, () -> newer),
+                new States(
+                        converted == null ? path -> Objects.requireNonNull(both) : converted,
+                        both == null ? stored : () -> both,
+                        types,
+                        schemas,
+                        rules,
+                        () -> newer,
+                        ProgramClasses.of(
+                                repository,
+                                (isBackwards ? from : to).schema(),
+                                types.context().rootType())),
                 List.of(),
                 null);
     }
@@ -224,14 +242,9 @@ public final class ConfigDiff {
         return states.schemas.moves(both.from(), both.to(), own.count());
     }
 
-    /**
-     * Returns the first changed place in one region and outside of another. Other places are not compared.
-     *
-     * @param in the region that is searched
-     * @param notIn the region that is left out
-     * @return the path of a node, or of a container without keys; null if there is none
-     */
-    public @Nullable String firstChange(Region in, Region notIn) {
+    /** See {@link io.revtree.internal.bridge.Bridge#firstChange}. */
+    @Nullable
+    String firstChange(Region in, Region notIn) {
         ComparedTrees both = whole();
         ConfigPath found = ChangeSearch.first(both.from(), both.to(), in.set(), notIn.set(), Set.of());
         return found == null ? null : found.toString();
@@ -271,7 +284,7 @@ public final class ConfigDiff {
      */
     public List<ConfigChange> changes() {
         ComparedTrees both = whole();
-        return TreeDiff.changes(both.from(), both.to());
+        return states.classes.convert(TreeDiff.changes(both.from(), both.to()));
     }
 
     /**
@@ -282,7 +295,8 @@ public final class ConfigDiff {
      */
     public void forEach(Consumer<ConfigChange> action) {
         ComparedTrees both = whole();
-        TreeDiff.between(both.from(), both.to(), change -> action.accept(change.toConfigChange()));
+        TreeDiff.between(
+                both.from(), both.to(), change -> action.accept(states.classes.convert(change.toConfigChange())));
     }
 
     /** See {@link io.revtree.internal.bridge.Bridge#forEachRemoval}. */
@@ -328,7 +342,29 @@ public final class ConfigDiff {
     public List<ConfigChange> changesWithin(String path, int max) {
         ConfigPath place = canonicalPath(path);
         ComparedTrees both = at(place);
-        return TreeDiff.changesWithin(both.from(), both.to(), place, max);
+        return states.classes.convert(TreeDiff.changesWithin(both.from(), both.to(), place, max));
+    }
+
+    /**
+     * Does what {@link #changesWithin(String, int)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param max the most changes to return
+     * @return the changes
+     */
+    public List<ConfigChange> changesWithin(ContainerPath<?> container, int max) {
+        return changesWithin(CheckedPath.text(typesView(), container.segments), max);
+    }
+
+    /**
+     * Does what {@link #changesWithin(String, int)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param max the most changes to return
+     * @return the changes
+     */
+    public List<ConfigChange> changesWithin(NodePath<?> node, int max) {
+        return changesWithin(CheckedPath.text(typesView(), node.segments), max);
     }
 
     /**
@@ -344,7 +380,28 @@ public final class ConfigDiff {
         TreeDiff.between(
                 both.from(),
                 both.to(),
-                DiffScope.within(place.segments(), change -> action.accept(change.toConfigChange())));
+                DiffScope.within(
+                        place.segments(), change -> action.accept(states.classes.convert(change.toConfigChange()))));
+    }
+
+    /**
+     * Does what {@link #forEachWithin(String, Consumer)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param action gets the changes
+     */
+    public void forEachWithin(NodePath<?> node, Consumer<ConfigChange> action) {
+        forEachWithin(CheckedPath.text(typesView(), node.segments), action);
+    }
+
+    /**
+     * Does what {@link #forEachWithin(String, Consumer)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param action gets the changes
+     */
+    public void forEachWithin(ContainerPath<?> container, Consumer<ConfigChange> action) {
+        forEachWithin(CheckedPath.text(typesView(), container.segments), action);
     }
 
     /** Passes the first changes to an action. Returns whether there are more. */
@@ -371,11 +428,29 @@ public final class ConfigDiff {
      * @param pattern a path with wildcards, as for {@link ConfigView#find(String)}
      * @return the matching changes, in the order of {@link #changes()}
      * @throws InvalidPathException if the pattern is malformed
+     * @throws NodeNotFoundException if the schema has nothing that matches
      */
     public List<ConfigChange> changes(String pattern) {
         ComparedTrees both = whole();
-        PathPattern wanted = PathWarnings.examined(states.types, PathPattern.parse(pattern));
-        return WatchedPatterns.changes(wanted, both.from(), both.to());
+        PathPattern wanted = PathMistakes.checked(states.types, PathPattern.parse(pattern));
+        return states.classes.convert(WatchedPatterns.changes(wanted, both.from(), both.to()));
+    }
+
+    /**
+     * Returns the typed changes of some nodes. The cost follows what can match.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes, whose descendants count only after {@link NodePattern#deep deep()}
+     * @return the changes, in the order of {@link #changes()}
+     */
+    public <M extends Message> List<TypedChange<M>> changes(NodePattern<M> nodes) {
+        TypedChanges<M> typed = new TypedChanges<>(typesView(), nodes);
+        return typed.of(changes(typed.changing().toString()), this::whole, states.classes);
+    }
+
+    /** Returns a view against which typed paths are checked. */
+    private AbstractConfigView typesView() {
+        return new TreeView(states.types, states.schemas.after(), states.rules, states.similar, states.classes);
     }
 
     /**

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * fields that this program's schema does not know are kept.
  *
  * <p>In addition to the exceptions of {@link ConfigView}, every edit can throw {@link TypeMismatchException} for a
- * message of another type, {@link ReadOnlyFieldException} from a {@link #strict} editor,
- * {@link RejectedChangeException} if a hook rejects it, and {@link LimitExceededException} for a value that is too
- * large to store.
+ * message of another type, {@link RejectedChangeException} if a hook rejects it, and {@link ConfigException} for another key than
+ * that of the path, for a value that is too large to store, and from a {@link #strict} editor.
  */
 public interface ConfigEditor extends ConfigView {
 
@@ -25,7 +24,7 @@ public interface ConfigEditor extends ConfigView {
      * @param path the path of the node
      * @param message the new fields, without children
      * @throws NodeNotFoundException if there is no such node
-     * @throws KeyChangeException if the message has another key than the node
+     * @throws ConfigException if the message has another key than the node
      * @throws TypeMismatchException if the message has another type, or contains children
      */
     void update(String path, Message message);
@@ -37,7 +36,8 @@ public interface ConfigEditor extends ConfigView {
      * @param message the new values; a field that is unset here is cleared
      * @param mask the fields to replace, by proto name with dots for plain sub-messages ({@code config.log_level})
      * @throws NodeNotFoundException if there is no such node
-     * @throws KeyChangeException if the key would change
+     * @throws InvalidPathException if the mask is empty
+     * @throws ConfigException if the key would change
      */
     void update(String path, Message message, FieldMask mask);
 
@@ -59,7 +59,7 @@ public interface ConfigEditor extends ConfigView {
      * @return the message that was written
      * @throws NodeNotFoundException if there is no such node
      * @throws TypeMismatchException if the node has another type, or the new message contains children
-     * @throws KeyChangeException if the new message has another key
+     * @throws ConfigException if the new message has another key
      */
     default <M extends Message> M edit(String path, Class<M> type, UnaryOperator<M> change) {
         M changed = change.apply(get(path, type));
@@ -92,27 +92,48 @@ public interface ConfigEditor extends ConfigView {
      * @param container the path of the container
      * @param message the new child
      * @throws DuplicateKeyException if there is a child with this key
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     void add(String container, Message message);
 
     /**
-     * Inserts a node, or replaces it with everything below it, so that children which the message lacks are removed.
-     * {@link #edit(String, Class, UnaryOperator) edit} and {@link #update(String, Message)} keep the children. Parts that are equal stay untouched.
+     * Inserts a node, or replaces one that loses no node below it. To change only the own fields of a node with children, use
+     * {@link #edit(String, Class, UnaryOperator) edit} or {@link #update(String, Message) update}.
      *
      * @param path the path of the node
      * @param message the node with all its children
-     * @throws KeyChangeException if the message has another key than the path
+     * @throws RejectedChangeException if the message lacks a node that exists, as one from {@code get} does; nothing is changed
      * @throws DuplicateKeyException if the message contains two children with the same key
      */
     void put(String path, Message message);
+
+    /**
+     * Inserts a node, or replaces it with everything below it, so that children which the message lacks are removed. Parts that are equal stay
+     * untouched.
+     *
+     * @param path the path of the node
+     * @param message the node with all its children, such as a changed result of {@link #getDeep(String)}
+     * @throws DuplicateKeyException if the message contains two children with the same key
+     */
+    void replaceSubtree(String path, Message message);
+
+    /**
+     * Returns the own fields of a node with plain secrets, without read hooks. In a transaction, it shows the edits and counts as a read.
+     *
+     * @param <M> the type of the message
+     * @param path the path of a node
+     * @param type the generated class of the node, or {@code Message}
+     * @return the node
+     * @throws SecretException if the root lacks the key, or a secret is spoiled
+     */
+    <M extends Message> M reveal(String path, Class<M> type);
 
     /**
      * Removes a child of a container with everything below it.
      *
      * @param path the path of the child
      * @throws NodeNotFoundException if there is no such child
-     * @throws NotAContainerException for the root and for single children
+     * @throws ConfigException for the root and for single children
      */
     void remove(String path);
 
@@ -123,11 +144,47 @@ public interface ConfigEditor extends ConfigView {
      * @param node the path of the node
      * @param message the new fields, without children
      * @throws NodeNotFoundException if there is no such node
-     * @throws KeyChangeException if the message has another key than the node
+     * @throws ConfigException if the message has another key than the node
      */
     default <M extends Message> void update(NodePath<M> node, M message) {
-        update(CheckedPath.text(this, node.segments), message);
+        update(CheckedPath.ofOwnFields(this, node), message);
     }
+
+    /**
+     * Replaces some of the own fields of a node, as {@link #update(String, Message, FieldMask)} does.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param message the new values; a field that is unset here is cleared
+     * @param mask the fields to replace
+     * @throws NodeNotFoundException if there is no such node
+     * @throws InvalidPathException if the mask is empty
+     */
+    default <M extends Message> void update(NodePath<M> node, M message, FieldMask mask) {
+        update(CheckedPath.ofOwnFields(this, node), message, mask);
+    }
+
+    /**
+     * Inserts a node, or replaces one that loses no node below it, as {@link #put(String, Message)} does.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param message the node with all its children
+     * @throws RejectedChangeException if the message lacks a node that exists
+     */
+    default <M extends Message> void put(NodePath<M> node, M message) {
+        put(CheckedPath.text(this, node.segments), message);
+    }
+
+    /**
+     * Returns a node with plain secrets, as {@link #reveal(String, Class)} does; after {@link NodePath#deep deep()}, with its descendants.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @return the node
+     * @throws SecretException if the root lacks the key, or a secret is spoiled
+     */
+    <M extends Message> M reveal(NodePath<M> node);
 
     /**
      * Changes the own fields of a node by a function of what they are, as {@link #edit(String, Class, UnaryOperator)} does. Its
@@ -138,10 +195,10 @@ public interface ConfigEditor extends ConfigView {
      * @param change gets the own fields, and returns the new ones; may be called several times
      * @return the message that was written
      * @throws NodeNotFoundException if there is no such node
-     * @throws KeyChangeException if the new message has another key
+     * @throws ConfigException if the new message has another key
      */
     default <M extends Message> M edit(NodePath<M> node, UnaryOperator<M> change) {
-        return edit(CheckedPath.text(this, node.segments), node.type(), change);
+        return edit(CheckedPath.ofOwnFields(this, node), node.type(), change);
     }
 
     /**
@@ -153,7 +210,7 @@ public interface ConfigEditor extends ConfigView {
      * @throws NodeNotFoundException if there is no such node
      */
     default void setField(NodePath<?> node, String field, @Nullable Object value) {
-        setField(CheckedPath.text(this, node.segments), field, value);
+        setField(CheckedPath.ofOwnFields(this, node), field, value);
     }
 
     /**
@@ -169,15 +226,15 @@ public interface ConfigEditor extends ConfigView {
     }
 
     /**
-     * Inserts a node, or replaces it with everything below it, as {@link #put} does. Children that the message lacks are removed.
+     * Inserts a node, or replaces it with everything below it, as {@link #replaceSubtree(String, Message)} does.
      *
      * @param <M> the type of the node
      * @param node the path of the node
      * @param message the node with all its children, such as a changed result of {@link #getDeep(NodePath)}
-     * @throws KeyChangeException if the message has another key than the path
+     * @throws ConfigException if the message has another key than the path
      */
     default <M extends Message> void replaceSubtree(NodePath<M> node, M message) {
-        put(CheckedPath.text(this, node.segments), message);
+        replaceSubtree(CheckedPath.text(this, node.segments), message);
     }
 
     /**
@@ -185,7 +242,7 @@ public interface ConfigEditor extends ConfigView {
      *
      * @param node the path of the child
      * @throws NodeNotFoundException if there is no such child
-     * @throws NotAContainerException for the root and for single children
+     * @throws ConfigException for the root and for single children
      */
     default void remove(NodePath<?> node) {
         remove(CheckedPath.text(this, node.segments));

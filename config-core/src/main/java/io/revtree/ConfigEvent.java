@@ -1,7 +1,7 @@
 package io.revtree;
 
 /**
- * An event for a {@link ConfigListener}: one commit, several commits at once, or a whole state to start from.
+ * An event for a listener: one commit, several commits at once, or a whole state to start from.
  * docs/reference/callbacks.md has the rules. Immutable.
  */
 public sealed interface ConfigEvent permits Committed, Skipped, Resync {

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.check.hooks.Hooks;
+import io.revtree.internal.check.rules.UniqueValue;
 import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
@@ -103,7 +104,7 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
     }
 
     /**
-     * Begins a transaction on an earlier state, as {@link ConfigBranch#begin(String)} does. Its paths are relative to
+     * Begins a transaction on an earlier state, as {@link ConfigBranch#begin(CharSequence)} does. Its paths are relative to
      * the proxy's node too.
      *
      * @param revision a commit of this branch, or one that was merged into it
@@ -111,7 +112,7 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such revision, or the branch does not descend from it
      * @throws PrunedRevisionException if the revision was pruned
      */
-    public ConfigTransaction begin(String revision) {
+    public ConfigTransaction begin(CharSequence revision) {
         checkOpen();
         return branch.begin(revision, place);
     }
@@ -163,7 +164,7 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
      * many threads at once; its own reads are without hooks.
      *
      * <p>If the hook throws, the reader gets its exception. The reader gets a {@link TypeMismatchException} if the hook
-     * returns null, a message of another class or one with children, and a {@link KeyChangeException} if it changes the
+     * returns null, a message of another class or one with children, and a {@link ConfigException} if it changes the
      * key.
      *
      * @param hook gets the node's own fields and returns what readers see
@@ -175,81 +176,78 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
 
     /**
      * Calls a listener for each commit that changes a matching node below this one, as
-     * {@link ConfigBranch#watch(String, ConfigListener)} does. Paths in changes are absolute.
+     * {@link ConfigBranch#watch(String, Consumer)} does. Paths in changes are absolute.
      *
      * @param pattern a path with wildcards, relative to this node
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch, which closing the proxy does too
      */
-    public Registration watch(String pattern, ConfigListener listener) {
-        return register(() -> branch.watch(fromRoot(pattern), listener));
+    public Registration watch(String pattern, Consumer<ConfigEvent> listener) {
+        return register(() -> branch.watch(branch.listeners().of(this, pattern, listener)));
     }
 
     /**
-     * Calls a listener as {@link #watch(String, ConfigListener)} does, starting after a given commit; see
-     * {@link ConfigBranch#watch(String, CommitId, ConfigListener)}.
+     * Calls a listener as {@link #watch(String, Consumer)} does, starting after a given commit; see
+     * {@link ConfigBranch#watch(String, CommitId, Consumer)}.
      *
      * @param pattern a path with wildcards, relative to this node
      * @param from the last commit that the listener knows
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch, which closing the proxy does too
      */
-    public Registration watch(String pattern, CommitId from, ConfigListener listener) {
-        return register(() -> branch.watch(fromRoot(pattern), from, listener));
+    public Registration watch(String pattern, CommitId from, Consumer<ConfigEvent> listener) {
+        return register(() -> branch.watch(branch.listeners().of(this, pattern, listener), from));
     }
 
     /**
-     * Calls a listener as {@link #watch(String, ConfigListener)} does, with the whole state first; see
-     * {@link ConfigBranch#watchState(String, ConfigListener)}. The snapshot in the first event is that of the whole tree.
+     * Calls a listener as {@link #watch(String, Consumer)} does, with the whole state first; see
+     * {@link ConfigBranch#watchState(String, Consumer)}. The snapshot in the first event is that of the whole tree.
      *
      * @param pattern a path with wildcards, relative to this node
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch, which closing the proxy does too
      */
-    public Registration watchState(String pattern, ConfigListener listener) {
-        return register(() -> branch.watchState(fromRoot(pattern), listener));
+    public Registration watchState(String pattern, Consumer<ConfigEvent> listener) {
+        return register(() -> branch.watchState(branch.listeners().of(this, pattern, listener)));
     }
 
     /**
-     * Calls a listener with the typed changes of each commit, as {@link #watch(String, ConfigListener)} does.
+     * Calls a listener with the typed changes of each commit, as {@link #watch(String, Consumer)} does.
      *
      * @param <M> the type of the nodes
      * @param nodes a path, or a pattern such as {@link ContainerPath#each}, relative to this node
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch, which closing the proxy does too
      * @throws InvalidPathException if the nodes lie within an element of a container without keys
      */
     public <M extends Message> Registration watch(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
-        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
-        return watch(typed.pattern(), typed);
+        return register(() -> branch.watch(branch.listeners().of(this, nodes, listener)));
     }
 
     /**
-     * Calls a listener with typed changes, starting after a given commit, as {@link #watch(String, CommitId, ConfigListener)} does.
+     * Calls a listener with typed changes, starting after a given commit, as {@link #watch(String, CommitId, Consumer)} does.
      *
      * @param <M> the type of the nodes
      * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
      * @param from the last commit that the listener knows
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch, which closing the proxy does too
      */
     public <M extends Message> Registration watch(
             NodePattern<M> nodes, CommitId from, Consumer<TypedEvent<M>> listener) {
-        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
-        return watch(typed.pattern(), from, typed);
+        return register(() -> branch.watch(branch.listeners().of(this, nodes, listener), from));
     }
 
     /**
-     * Calls a listener with all matching nodes first, and then with typed changes, as {@link #watchState(String, ConfigListener)} does.
+     * Calls a listener with all matching nodes first, and then with typed changes, as {@link #watchState(String, Consumer)} does.
      *
      * @param <M> the type of the nodes
      * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
-     * @param listener called in a thread of the root's executor
+     * @param listener called in a virtual thread, or in one of the root's executor
      * @return ends the watch, which closing the proxy does too
      */
     public <M extends Message> Registration watchState(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
-        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
-        return watchState(typed.pattern(), typed);
+        return register(() -> branch.watchState(branch.listeners().of(this, nodes, listener)));
     }
 
     private ConfigPath hookable() {
@@ -295,15 +293,21 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
     }
 
     @Override
-    @Nullable
-    ReadSet reads() {
-        return branch.reads();
+    Message revealed(String path, int depth) {
+        checkOpen();
+        return branch.revealed(fromRoot(path), depth);
     }
 
     @Override
     @Nullable
-    ReadSet readsOfThread() {
-        return branch.readsOfThread();
+    ConfigPath lookUp(Tree tree, UniqueValue wanted) {
+        return branch.lookUp(tree, wanted);
+    }
+
+    @Override
+    @Nullable
+    ReadSet reads() {
+        return branch.reads();
     }
 
     @Override

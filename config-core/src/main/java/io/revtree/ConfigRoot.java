@@ -2,26 +2,26 @@ package io.revtree;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import io.revtree.Maintenance.Collected;
+import io.revtree.Maintenance.VerifyProgress;
 import io.revtree.folder.Folders;
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.repository.HistorySearch;
 import io.revtree.internal.commit.repository.MetaRef;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Tags;
-import io.revtree.internal.commit.repository.TreeCopier;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.prolly.ChunkRules;
-import io.revtree.internal.upkeep.gc.Housekeeping;
 import io.revtree.internal.upkeep.verify.Verifier;
-import io.revtree.internal.workflow.records.Workflow;
-import io.revtree.proposal.ProposalRecords;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import io.revtree.store.KvStore;
@@ -30,12 +30,10 @@ import java.nio.ByteOrder;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,37 +41,28 @@ import org.jspecify.annotations.Nullable;
  * reads and edits are those of that branch. Thread-safe.
  *
  * <pre>{@code
- * ConfigRoot root = ConfigRoot.builder(store).follow(true).serializable(true).open(Network.getDefaultInstance());
+ * ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance());
  * }</pre>
  *
- * <p>With these settings, reads {@linkplain Builder#follow follow} other processes, and transactions are
- * {@linkplain Builder#serializable serializable}. The shorter {@link #open}, {@link #create} and {@link #load(KvStore, Message) load} have
- * neither.
+ * <p>Reads follow the commits of other processes, and transactions are serializable. {@link #builder(KvStore) builder} has further settings.
  *
  * <h2>Daily use</h2>
  *
  * <ul>
  *   <li><b>Read:</b> {@link #get(NodePath) get}, {@link #getIfPresent(NodePath) getIfPresent}, {@link #list(ContainerPath) list},
- *       {@link #find(NodePattern) find}; {@link #head} and {@link #at(String) at} for a snapshot.
+ *       {@link #find(NodePattern) find}, {@link #findBy findBy}; {@link #head} and {@link #at(CharSequence) at} for a snapshot.
  *   <li><b>Write:</b> {@link #add(ContainerPath, Message) add}, {@link #edit(NodePath, java.util.function.UnaryOperator) edit},
- *       {@link #remove(NodePath) remove}; {@link #transact} for several edits.
+ *       {@link #remove(NodePath) remove}; {@link #transact} or {@link #commit} for several edits.
  *   <li><b>Watch:</b> {@link #watch(NodePattern, Consumer) watch}, {@link #watchState(NodePattern, Consumer) watchState}.
- *   <li><b>History:</b> {@link #log() log}, {@link #diff(String, String) diff}, {@link #blame}, {@link #revert(String) revert},
- *       {@link #restore}, {@link #tag(String) tag}, {@link #branch(String, String) branch}, {@link #merge(String) merge}.
- * </ul>
- *
- * <h2>Maintenance</h2>
- *
- * <ul>
- *   <li><b>Space:</b> {@link #prune(Retention) prune}, {@link #collectGarbage() collectGarbage}, {@link #pin}, {@link #compress}.
- *   <li><b>Damage:</b> {@link #verify() verify}, {@link #repair(KvStore, KvStore) repair}, {@link #repairIndexes},
- *       {@link #repairRecords}.
- *   <li><b>Stores:</b> {@link #copy(KvStore, KvStore) copy}, {@link #upgrade}, {@link #formatVersion}.
+ *   <li><b>History:</b> {@link #history(NodePattern) history}, {@link #log() log}, {@link #diff(CharSequence, CharSequence) diff},
+ *       {@link #blame(NodePath) blame}, {@link #revert(CharSequence) revert}, {@link #restore(NodePath, CharSequence) restore},
+ *       {@link #tag(String) tag}, {@link #branch(String, CharSequence) branch}, {@link #merge(CharSequence) merge}.
+ *   <li><b>Upkeep:</b> {@link #prune prune}, {@link #collectGarbage collectGarbage}, {@link #verify verify}; {@link Maintenance} has more.
  * </ul>
  *
  * <h2>Revisions</h2>
  *
- * <p>A revision is named by a branch, a tag, or the id of a commit: all 64 hex digits or at least the first 6. Names
+ * <p>A revision is a {@link CommitId}, or a text that names a branch, a tag, or at least the first 6 hex digits of an id. Names
  * are looked up in this order. {@code ~n} behind a name means the n-th commit before it, as in {@code main~2}. Methods
  * that take a revision throw {@link RevisionNotFoundException} if it does not exist, and its subclass
  * {@link PrunedRevisionException} if it was pruned.
@@ -89,7 +78,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         this.index = parts.index();
         Repository repository = parts.repository();
         BranchWatchers watches = watches();
-        repository.settings().observer().opened(() -> statistics(repository, watches));
+        Branch branch = branch();
+        repository.settings().observer().opened(() -> statistics(repository, watches, branch));
     }
 
     /**
@@ -98,7 +88,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param store the store, which stays open when this root is closed
      * @param initial the first content of the tree; reads return messages of its class
      * @return the new tree, on its first branch
-     * @throws TreeExistsException if the store holds a tree already
+     * @throws ConfigException if the store holds a tree already
      */
     public static ConfigRoot create(KvStore store, Message initial) {
         return new Builder(store, null).create(initial);
@@ -165,54 +155,12 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
-     * Copies a tree with all its history, branches and tags to an empty store. All ids and the format version stay the same, and each object
-     * is read back from the target. The source may be in use; the copy has its state at the beginning. Nobody else may
-     * write to the target meanwhile. If the copy is interrupted, the next one between the same stores continues it;
-     * until it is complete, the target holds no tree. Deadlines are not copied, so a commit that waits for its confirmation stays in the copy,
-     * where it gets a tag {@code unconfirmed/ID}.
-     *
-     * @param from the store to read
-     * @param to the store to write, which must be empty
-     * @throws NoTreeException if the source holds no tree
-     * @throws TreeExistsException if the target is not empty
-     * @throws CorruptObjectException if an object of the source is missing or damaged; if only Revtree's own records are, the copy is
-     *     complete without them
-     */
-    public static void copy(KvStore from, KvStore to) {
-        copy(from, to, progress -> {});
-    }
-
-    /**
-     * Copies a tree as {@link #copy(KvStore, KvStore)} does, and reports the progress.
-     *
-     * @param from the store to read
-     * @param to the store to write, which must be empty
-     * @param progress called in this thread after each batch that was written; must be quick and not throw
-     * @return the totals
-     */
-    public static CopyProgress copy(KvStore from, KvStore to, Consumer<CopyProgress> progress) {
-        return new TreeCopier(from, to, progress).run();
-    }
-
-    /**
-     * Switches zstd compression of new objects on or off for a whole tree, whatever was chosen when it was created. It
-     * applies to roots that are opened from now on. Stored objects and all ids stay as they are.
-     *
-     * @param store the store of the tree
-     * @param compress whether to compress new objects
-     * @throws NoTreeException if the store holds no tree
-     */
-    public static void compress(KvStore store, boolean compress) {
-        new MetaRef(store).compress(compress);
-    }
-
-    /**
      * Returns the format version of a tree: 1, if release 0.1 or 0.2 has created it, or 2, which has an index of history.
      *
      * @param store the store of the tree
      * @return the version
      * @throws NoTreeException if the store holds no tree
-     * @throws UnreadableTreeException if the tree has a version that this program does not know
+     * @throws ConfigException if the tree has a version that this program does not know
      */
     public static int formatVersion(KvStore store) {
         return new MetaRef(store).formatVersion();
@@ -238,25 +186,6 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     }
 
     /**
-     * Checks the store of this root as {@link #verify(KvStore, Consumer)} does.
-     *
-     * @return the totals and the faults
-     */
-    public Verification verify() {
-        return verify(repository().store(), progress -> {});
-    }
-
-    /**
-     * Checks a store as {@link #verify(KvStore, Consumer)} does, without reporting the progress.
-     *
-     * @param store the store to check
-     * @return the totals and the faults
-     */
-    public static Verification verify(KvStore store) {
-        return verify(store, progress -> {});
-    }
-
-    /**
      * Reads and checks everything that is reachable from the refs of a store.
      *
      * <p>An object must exist, hash to its id, and have the one form that its content can have. Chunks must end where
@@ -267,13 +196,12 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * missing because they were collected, the verification starts again. It takes about 30 bytes of memory per object.
      *
      * @param store the store to check
-     * @param progress called in this thread after every thousand objects or so; must be quick and not throw
      * @return the totals and the faults
      * @throws NoTreeException if the store holds no tree
      * @throws ContentionException if others removed the missing objects during every attempt
      */
-    public static Verification verify(KvStore store, Consumer<VerifyProgress> progress) {
-        return Verifier.verify(store, progress);
+    public static Verification verify(KvStore store) {
+        return Maintenance.verify(store, progress -> {});
     }
 
     /**
@@ -309,48 +237,24 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      *
      * @param damaged the store to repair
      * @param good another store with the same tree, which may be damaged itself
-     * @param progress called in this thread after every thousand objects or so; must be quick and not throw
      * @return the faults that remain, and how much was repaired
      * @throws NoTreeException if the other store holds no tree
-     * @throws UnreadableTreeException if the other store holds another tree, or one that cannot be read
-     */
-    public static Verification repair(KvStore damaged, KvStore good, Consumer<VerifyProgress> progress) {
-        return Verifier.repair(damaged, good, progress);
-    }
-
-    /**
-     * Repairs a store as {@link #repair(KvStore, KvStore, Consumer)} does, without reporting the progress.
-     *
-     * @param damaged the store to repair
-     * @param good another store with the same tree
-     * @return the faults that remain, and how much was repaired
+     * @throws ConfigException if the other store holds another tree, or one that cannot be read
      */
     public static Verification repair(KvStore damaged, KvStore good) {
-        return repair(damaged, good, progress -> {});
+        return Maintenance.repair(damaged, good, progress -> {});
     }
 
     /**
-     * Returns what {@link #repair(KvStore, KvStore, Consumer)} would do, without writing anything. It takes about 100
-     * bytes of memory per object to repair, in addition to what {@link #verify(KvStore, Consumer)} takes.
-     *
-     * @param damaged the store that would be repaired
-     * @param good another store with the same tree
-     * @param progress called in this thread after every thousand objects or so; must be quick and not throw
-     * @return the faults that would remain, and how much would be repaired
-     */
-    public static Verification previewRepair(KvStore damaged, KvStore good, Consumer<VerifyProgress> progress) {
-        return Verifier.rehearse(damaged, good, progress);
-    }
-
-    /**
-     * Returns what {@link #repair(KvStore, KvStore)} would do, without writing anything.
+     * Returns what {@link #repair} would do, without writing anything. It takes about 100
+     * bytes of memory per object to repair, in addition to what {@link #verify} takes.
      *
      * @param damaged the store that would be repaired
      * @param good another store with the same tree
      * @return the faults that would remain, and how much would be repaired
      */
     public static Verification previewRepair(KvStore damaged, KvStore good) {
-        return previewRepair(damaged, good, progress -> {});
+        return Maintenance.previewRepair(damaged, good, progress -> {});
     }
 
     /**
@@ -360,7 +264,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the whole tree as it was then
      * @throws RevisionNotFoundException if there is no such revision
      */
-    public ConfigSnapshot at(String revision) {
+    public ConfigSnapshot at(CharSequence revision) {
         return snapshot(repository().find(revision));
     }
 
@@ -390,14 +294,14 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws SchemaMismatchException if this root was opened without a schema, and those of the two revisions
      *     contradict each other
      */
-    public ConfigDiff diff(String from, String to) {
+    public ConfigDiff diff(CharSequence from, CharSequence to) {
         Repository repository = repository();
         return ConfigDiff.of(repository, repository.find(from), repository.find(to));
     }
 
     /**
      * Returns the differences that a submitted change made to its branch. Those of edits are found in memory right after
-     * their commit, whereas {@link #diff(String, String)} reads both revisions from the store.
+     * their commit, whereas {@link #diff(CharSequence, CharSequence)} reads both revisions from the store.
      *
      * @param outcome the result of {@link PreparedCommit#submit} on a branch of this root
      * @return the differences from the head before the change to the head after it
@@ -413,7 +317,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
                         repository.schemas().pair(sides.fromSchema(), sides.toSchema()),
                         repository.checks().rules(),
                         sides::to)
-                : diff(outcome.previous().toString(), outcome.commit().id().toString());
+                : diff(outcome.previous(), outcome.commit().id());
     }
 
     /**
@@ -437,10 +341,10 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param other another revision
      * @return the merge base; the newest one if there are several
      * @throws RevisionNotFoundException if one of them does not exist
-     * @throws NoCommonAncestorException if no common ancestor is kept
+     * @throws ConfigException if no common ancestor is kept
      */
-    public Commit mergeBase(String one, String other) {
-        return history().mergeBase(one, other);
+    public Commit mergeBase(CharSequence one, CharSequence other) {
+        return history().mergeBase(one.toString(), other.toString());
     }
 
     /**
@@ -452,8 +356,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the numbers, and whether each is exact
      * @throws RevisionNotFoundException if one of them does not exist
      */
-    public Divergence divergence(String revision, String base) {
-        return history().divergence(revision, base);
+    public Divergence divergence(CharSequence revision, CharSequence base) {
+        return history().divergence(revision.toString(), base.toString());
     }
 
     /**
@@ -461,7 +365,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      *
      * @param name the name of the tag
      * @return the commit that has the tag now
-     * @throws InvalidNameException if a tag cannot have this name
+     * @throws ConfigException if a tag cannot have this name
      */
     public Commit tag(String name) {
         return tagRefs().set(name, newest().commit());
@@ -473,10 +377,10 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param name the name of the tag
      * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
      * @return the commit that has the tag now
-     * @throws InvalidNameException if a tag cannot have this name
+     * @throws ConfigException if a tag cannot have this name
      * @throws RevisionNotFoundException if there is no such revision
      */
-    public Commit tag(String name, String revision) {
+    public Commit tag(String name, CharSequence revision) {
         return tagRefs().set(name, repository().find(revision));
     }
 
@@ -488,10 +392,10 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param expected the commit that the tag must name; null if there must be no such tag
      * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
      * @return whether the tag was as expected, and so was set
-     * @throws InvalidNameException if a tag cannot have this name
+     * @throws ConfigException if a tag cannot have this name
      * @throws RevisionNotFoundException if there is no such revision
      */
-    public boolean compareAndSetTag(String name, @Nullable CommitId expected, String revision) {
+    public boolean compareAndSetTag(String name, @Nullable CommitId expected, CharSequence revision) {
         return tagRefs().compareAndSet(name, expected, repository().find(revision));
     }
 
@@ -576,10 +480,10 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param name the name of the new branch
      * @param revision a branch, a tag or a commit's id, perhaps with {@code ~n}
      * @return the new branch
-     * @throws InvalidNameException if the branch exists already, or cannot have this name
+     * @throws ConfigException if the branch exists already, or cannot have this name
      * @throws RevisionNotFoundException if there is no such revision
      */
-    public ConfigBranch branch(String name, String revision) {
+    public ConfigBranch branch(String name, CharSequence revision) {
         return rootBranches().create(name, revision);
     }
 
@@ -620,7 +524,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      *
      * @param name the name of the branch
      * @throws RevisionNotFoundException if there is no such branch
-     * @throws InvalidNameException if it is the branch of this root
+     * @throws ConfigException if it is the branch of this root
      */
     public void deleteBranch(String name) {
         deleteBranch(name, Retention.GRACE);
@@ -632,7 +536,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param name the name of the branch
      * @param grace how long its commits can still be read by their ids; from zero to ten years
      * @throws RevisionNotFoundException if there is no such branch
-     * @throws InvalidNameException if it is the branch of this root
+     * @throws ConfigException if it is the branch of this root
      */
     public void deleteBranch(String name, Duration grace) {
         rootBranches().delete(name, grace);
@@ -644,23 +548,10 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @param name the name of the branch
      * @param expected the commit that must be its head
      * @return whether there was such a branch, which was deleted
-     * @throws InvalidNameException if it is the branch of this root
+     * @throws ConfigException if it is the branch of this root
      */
     public boolean compareAndDeleteBranch(String name, CommitId expected) {
         return rootBranches().compareAndDelete(name, expected);
-    }
-
-    /**
-     * Returns the deleted branches that can still be brought back, the one that is kept longest first.
-     *
-     * <p>{@code branch(deleted.name(), deleted.commit().id().toString())} brings one back. That is certain until its
-     * grace period ends, and possible until the next garbage collection after that. Branches that were deleted with a
-     * grace of zero, or by a program of release 0.1, are not returned.
-     *
-     * @return the deleted branches
-     */
-    public List<DeletedBranch> deletedBranches() {
-        return repository().deletedBranches();
     }
 
     /**
@@ -672,7 +563,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if there is no such revision
      * @throws PrunedRevisionException if the revision was pruned already
      */
-    public Registration pin(String revision, Duration time) {
+    public Registration pin(CharSequence revision, Duration time) {
         return repository().pin(repository().find(revision), time);
     }
 
@@ -690,22 +581,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned prune(Retention retention) {
-        return prune(retention, progress -> {});
-    }
-
-    /**
-     * Drops old commits as {@link #prune(Retention)} does, and reports the progress.
-     *
-     * @param retention the commits to keep
-     * @param progress called in this thread each time some commits were examined, and at the end; must be quick and not
-     *     throw
-     * @return how many commits were kept and dropped
-     * @throws ContentionException if others prune, or set refs on old commits, during every attempt
-     */
-    public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
-        Housekeeping housekeeping = housekeeping();
-        parts.workflows().forEach(Workflow::beforePrune);
-        return housekeeping.prune(retention, progress);
+        return Maintenance.prune(this, retention, progress -> {});
     }
 
     /**
@@ -716,29 +592,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned previewPrune(Retention retention) {
-        return previewPrune(retention, progress -> {});
-    }
-
-    /**
-     * Returns what {@link #prune(Retention)} would do now, without writing anything, and reports the progress.
-     *
-     * @param retention the commits to keep
-     * @param progress called in this thread each time some commits were examined, and at the end; must be quick and not
-     *     throw
-     * @return how many commits would be kept and dropped
-     * @throws ContentionException if others prune, or set refs on old commits, during every attempt
-     */
-    public Pruned previewPrune(Retention retention, Consumer<PruneProgress> progress) {
-        return housekeeping().previewPrune(retention, progress);
-    }
-
-    /**
-     * Deletes unreachable objects as {@link #collectGarbage(CollectOptions)} does, at full speed.
-     *
-     * @return how many objects were kept and deleted
-     */
-    public Collected collectGarbage() {
-        return collectGarbage(CollectOptions.standard());
+        return Maintenance.previewPrune(this, retention, progress -> {});
     }
 
     /**
@@ -749,34 +603,13 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * because of it. It takes about 30 bytes of memory per live object. An interrupted collection does no harm, and the
      * next one deletes the rest.
      *
-     * @param options the speed, and whether to count only
      * @return how many objects were kept and deleted
-     * @throws CorruptObjectException if a reachable object is missing or damaged; nothing was deleted
      * @throws ContentionException if refs moved during every attempt, or another collection overtook this one; nothing
      *     was deleted
-     * @throws CollectionInterruptedException if the thread was interrupted; only unreachable objects were deleted by
-     *     then
+     * @throws ConfigException if a reachable object is missing or damaged, and nothing was deleted; or if the thread was interrupted
      */
-    public Collected collectGarbage(CollectOptions options) {
-        return housekeeping().collectGarbage(options);
-    }
-
-    /**
-     * Returns whether this root was given private keys.
-     *
-     * @return true after {@link Builder#keyring}
-     */
-    public boolean hasKeyring() {
-        return repository().settings().keyring() != null;
-    }
-
-    /**
-     * Returns the id that this tree was given when it was created. Its copies and backups have the same one.
-     *
-     * @return 32 hex digits
-     */
-    public String storeId() {
-        return repository().storeId();
+    public Collected collectGarbage() {
+        return Maintenance.collectGarbage(this, Maintenance.CollectOptions.standard());
     }
 
     /**
@@ -785,21 +618,11 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the reconcilers
      */
     public Reconcilers reconcilers() {
-        return reconcilers(Region.ALL);
+        return parts.ledgers().within(Region.ALL.set());
     }
 
     RootParts parts() {
         return parts;
-    }
-
-    /**
-     * Returns the {@link #reconcilers()} with only some of their targets, which alone are listed, counted and retried.
-     *
-     * @param targets the nodes that count
-     * @return the reconcilers
-     */
-    public Reconcilers reconcilers(Region targets) {
-        return parts.ledgers().within(targets.set());
     }
 
     /**
@@ -809,18 +632,6 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public Folders folders() {
         return parts.folders();
-    }
-
-    /**
-     * Returns the records of proposals, for Revtree's service, which judges rights and approvals. They are not promised to other
-     * programs.
-     *
-     * @return the records
-     */
-    @SuppressWarnings("exports") // only the service sees their package
-    public ProposalRecords proposalRecords() {
-        repository().checkOpen();
-        return parts.proposals();
     }
 
     /**
@@ -843,15 +654,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         return confirmations(caller, Region.ALL);
     }
 
-    /**
-     * Returns the {@link #confirmations()} for a caller who sees a region. Commits of others that changed nothing in it do not exist
-     * for the caller, and texts that can tell of other nodes are left out.
-     *
-     * @param caller the name of the caller
-     * @param visible the nodes that the caller may read
-     * @return the means to list, confirm and roll back
-     */
-    public Confirmations confirmations(String caller, Region visible) {
+    /** See {@link io.revtree.internal.bridge.Bridge#confirmations}. */
+    Confirmations confirmations(String caller, Region visible) {
         return parts.deadlines()
                 .of(CommitInfo.checkAuthor(caller), visible.simplified(head()).commits());
     }
@@ -873,16 +677,19 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the figures of this moment
      */
     public RootStatistics statistics() {
-        return statistics(repository(), watches());
+        return statistics(repository(), watches(), branch());
     }
 
-    private static RootStatistics statistics(Repository repository, BranchWatchers watches) {
+    private static RootStatistics statistics(Repository repository, BranchWatchers watches, Branch branch) {
         return new RootStatistics(
-                repository.cacheBytes(), repository.context().reader().cacheMisses(), watches.commitsBehind());
+                repository.cacheBytes(),
+                repository.context().reader().cacheMisses(),
+                watches.commitsBehind(),
+                branch.headAge());
     }
 
     /**
-     * Merges a revision into a branch, as {@link ConfigBranch#merge(String)} of that branch does.
+     * Merges a revision into a branch, as {@link ConfigBranch#merge(CharSequence)} of that branch does.
      *
      * @param from a branch, a tag or a commit
      * @param into a branch
@@ -890,50 +697,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws RevisionNotFoundException if {@code from} is not a revision or {@code into} is not a branch
      * @throws MergeConflictException if both sides changed the same place differently; it lists all such places
      */
-    public Commit merge(String from, String into) {
-        return target(into).merge(from);
-    }
-
-    /**
-     * Merges a revision into a branch and decides conflicts, as {@link ConfigBranch#merge(String, Function)} of that
-     * branch does.
-     *
-     * @param from a branch, a tag or a commit
-     * @param into a branch
-     * @param decide returns which side a conflict takes
-     * @return the head of the branch after the merge
-     * @throws MergeConflictException if conflicts are left
-     */
-    public Commit merge(String from, String into, Function<Conflict, MergeChoice> decide) {
-        return target(into).merge(from, decide);
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #merge(String, String)} would have now, as
-     * {@link ConfigBranch#previewMerge(String)} of that branch does.
-     *
-     * @param from a branch, a tag or a commit
-     * @param into a branch
-     * @return the changes against the newest state of the branch, and the conflicts
-     */
-    public ConfigPreview previewMerge(String from, String into) {
-        return target(into).previewMerge(from);
-    }
-
-    /**
-     * Returns the changes and the conflicts that {@link #merge(String, String, Function)} would have now.
-     *
-     * @param from a branch, a tag or a commit
-     * @param into a branch
-     * @param decide returns which side a conflict takes
-     * @return the changes against the newest state of the branch, and the conflicts that are left
-     */
-    public ConfigPreview previewMerge(String from, String into, Function<Conflict, MergeChoice> decide) {
-        return target(into).previewMerge(from, decide);
-    }
-
-    private ConfigBranch target(String into) {
-        return rootBranches().openToMergeInto(into, options());
+    public Commit merge(CharSequence from, String into) {
+        return rootBranches().openToMergeInto(into, options()).merge(from);
     }
 
     /**
@@ -973,10 +738,6 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
     private HistorySearch history() {
         return new HistorySearch(repository());
-    }
-
-    private Housekeeping housekeeping() {
-        return new Housekeeping(repository(), index);
     }
 
     /** Builder for a {@link ConfigRoot} with other settings than the defaults. Not thread-safe. */
@@ -1109,7 +870,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
-         * Sets how often the store is asked for new commits of a watched branch. The default is half a second. Commits
+         * Sets how often the store is asked for new commits of a branch. The default is half a second. Commits
          * of this root are seen at once; those of others are seen at once if the store reports changes, and within this
          * time otherwise.
          *
@@ -1122,33 +883,27 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
-         * Sets whether reads show the commits of other processes without {@link ConfigBranch#refresh}. The default is
-         * {@code false}: then a branch that is not watched learns of them only when it commits or is refreshed.
-         * Otherwise this root and each branch that it opens are followed as if they were watched, with the delay of
-         * {@link #pollInterval}.
-         *
-         * <p>A root that was given neither value logs one warning when it reads a head that it has not checked for a minute, if other
-         * processes can write its store.
+         * Sets whether reads show the commits of other processes without {@link ConfigBranch#refresh}. The default is {@code true}: one
+         * thread follows all branches that the root opens, with the delay of {@link #pollInterval}. Otherwise a branch that is not watched
+         * learns of such commits only when it commits or is refreshed.
          *
          * @param follow whether to follow other processes
          * @return this builder
          */
         public Builder follow(boolean follow) {
-            settings.following = TreeSettings.Choice.of(follow);
+            settings.following = follow;
             return this;
         }
 
         /**
-         * Sets whether the transactions of this root are {@linkplain CommitOptions#serializable() serializable}. The default is
-         * {@code false}. A transaction that {@linkplain ConfigBranch#begin(String) begins on an earlier revision} asks for a merge, and
-         * is serializable only by its own options. A root that has not chosen logs a warning when it first merges a function whose read
-         * is outdated.
+         * Sets whether transactions depend on what they read. The default is {@code true}. Otherwise they conflict only on what they change,
+         * so that two of them can take the same free number, unless their {@linkplain CommitOptions#serializable() options} say more.
          *
-         * @param serializable whether each transaction acts as if it had run alone at the moment of its commit
+         * @param serializable whether a concurrent change of data that a transaction has read is a conflict
          * @return this builder
          */
         public Builder serializable(boolean serializable) {
-            settings.serializable = TreeSettings.Choice.of(serializable);
+            settings.serializable = serializable;
             return this;
         }
 
@@ -1165,8 +920,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
-         * Sets the executor that calls listeners. The default is up to 16 threads of the root's own, which end when
-         * idle. Its tasks are short, except that a listener can block a thread for as long as it runs.
+         * Sets the executor that calls listeners. By default, each call gets a virtual thread, so a blocked listener delays no other.
          *
          * @param executor the executor
          * @return this builder
@@ -1197,8 +951,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
-         * Limits the time that a commit may take. The default is a minute. A commit that was not sent to the store by
-         * then throws {@link CommitWithdrawnException}; one that was sent throws {@link UnknownCommitException}.
+         * Limits the time that a commit waits for other writers and for the store. The default is a minute. A commit that was not sent by
+         * then throws {@link CommitWithdrawnException} or {@link io.revtree.store.StoreUnavailableException}; one that was sent throws
+         * {@link UnknownCommitException}.
          *
          * @param timeout a positive time, at most a year
          * @return this builder
@@ -1229,7 +984,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         /**
          * Sets whether objects are compressed with zstd, if the tree is created. The default is {@code false}. An
          * object is compressed only if that makes it smaller. The setting is stored with the tree, for all programs
-         * that write it, until {@link ConfigRoot#compress} changes it.
+         * that write it, until {@link Maintenance#compress} changes it.
          *
          * @param compress whether to compress
          * @return this builder
@@ -1262,7 +1017,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          *
          * @param initial the first content of the tree; reads return messages of its class
          * @return the new tree
-         * @throws TreeExistsException if the store holds a tree already
+         * @throws ConfigException if the store holds a tree already
          */
         public ConfigRoot create(Message initial) {
             TreeSchema program = compiled(initial);

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.check.rules.RuledView;
+import io.revtree.internal.check.rules.UniqueValue;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.Revealer;
 import io.revtree.internal.check.secrets.SingleSecret;
@@ -12,12 +13,15 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.PatternBinding;
+import io.revtree.internal.commit.repository.ProgramClasses;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.log.Blame;
 import io.revtree.internal.history.log.EffectiveBlame;
 import io.revtree.internal.history.log.LogSearch;
 import io.revtree.internal.history.log.PathLog;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.inherit.EffectiveNode;
 import io.revtree.internal.tree.inherit.EffectiveTree;
@@ -57,6 +61,9 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     /** Null unless reads have inherited values. */
     private final @Nullable EffectiveReads inherited;
+
+    /** Null until a read needs it. */
+    private volatile @Nullable ProgramClasses classes;
 
     /** The hooks that reveal the secrets of some nodes. */
     private record Revealing(ReadHooks hooks, @Nullable TreeSecrets secrets, NodeSet plain) {}
@@ -172,14 +179,9 @@ public final class ConfigSnapshot extends AbstractConfigView {
         return simplest == visible ? this : with(simplest, revealing);
     }
 
-    /**
-     * Returns the first place at which a message has something that this snapshot would {@linkplain #within hide}.
-     *
-     * @param path the node that the message is for; or a container, for a new child of it
-     * @param message the node, with or without children
-     * @return the path; null if the message has only visible nodes, and the keys of those above them
-     */
-    public @Nullable String firstHidden(String path, Message message) {
+    /** See {@link io.revtree.internal.bridge.Bridge#firstHidden}. */
+    @Nullable
+    String firstHidden(String path, Message message) {
         ConfigPath found =
                 visible == Region.ALL ? null : Projection.firstHidden(tree, visible.set(), absolute(path), message);
         return found == null ? null : found.toString();
@@ -243,16 +245,8 @@ public final class ConfigSnapshot extends AbstractConfigView {
         return tree.types(PathPattern.parse(fromRoot(pattern)));
     }
 
-    /**
-     * Continues a {@link #find(String)}. The nodes before the given path are not read, so a search in pages costs no more than one
-     * in a piece.
-     *
-     * @param pattern a path with wildcards, as for {@link #find(String)}
-     * @param after the path of the last node that the caller has; there need not be a node
-     * @return the matching nodes that follow it; the stream is lazy
-     * @throws NodeNotFoundException if the schema does not have the path
-     */
-    public Stream<FoundNode> findAfter(String pattern, String after) {
+    /** See {@link io.revtree.internal.bridge.Bridge#findAfter}. */
+    Stream<FoundNode> findAfter(String pattern, String after) {
         return steps(() -> tree().findAfter(examined(pattern), absolute(after), readHooks()));
     }
 
@@ -285,6 +279,28 @@ public final class ConfigSnapshot extends AbstractConfigView {
             }
             return new RevisionId(tree().contentId(at, depth));
         });
+    }
+
+    /**
+     * Does what {@link #revision(String, int)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param depth how many levels of children count; -1 for all
+     * @return the hash
+     */
+    public RevisionId revision(NodePath<?> node, int depth) {
+        return revision(CheckedPath.text(this, node.segments), depth);
+    }
+
+    /**
+     * Does what {@link #revision(String, int)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param depth how many levels of children count; -1 for all
+     * @return the hash
+     */
+    public RevisionId revision(ContainerPath<?> container, int depth) {
+        return revision(CheckedPath.text(this, container.segments), depth);
     }
 
     /**
@@ -345,7 +361,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public Stream<Commit> log(LogQuery query) {
-        return search(query).all();
+        return past().log(query).all();
     }
 
     /**
@@ -359,21 +375,84 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws IllegalArgumentException if the limit is less than 1
      */
     public LogPage log(LogQuery query, int limit) {
-        if (limit < 1) {
-            throw new IllegalArgumentException("a page holds at least 1 commit, not " + limit);
-        }
-        return search(query).page(limit);
+        return past().log(query).page(limit);
     }
 
     /** See {@link Bridge#effectiveLog(ConfigSnapshot, LogQuery, Function)}. */
     LogSearch effectiveSearch(LogQuery query, Function<String, RuntimeException> refusal) {
-        return search(query).ofEffectiveValues(heir -> EffectiveReads.require(heir, visible.set(), refusal));
+        return past().logOfPath(query).ofEffectiveValues(heir -> EffectiveReads.require(heir, visible.set(), refusal));
     }
 
-    private LogSearch search(LogQuery query) {
-        String path = query.path();
-        return new LogSearch(
-                upToDate(), index, query, path == null ? null : absolute(path), commit, tree, visible.commits());
+    /** Returns the logs and histories of this state. */
+    SnapshotHistory past() {
+        return new SnapshotHistory(this, upToDate(), index, commit, tree, visible.commits());
+    }
+
+    /**
+     * Returns the commits of {@link #log()} that changed typed nodes, as {@link ConfigBranch#log(NodePattern)} does.
+     *
+     * @param nodes the nodes, whose descendants count only after {@link NodePattern#deep deep()}
+     * @return the commits; close the stream if it is not read to the end
+     */
+    public Stream<Commit> log(NodePattern<?> nodes) {
+        return log(LogQuery.ALL.withPath(nodes));
+    }
+
+    /**
+     * Returns the typed changes of some nodes up to this commit, as {@link ConfigBranch#history(NodePattern)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes
+     * @return an event for each commit; close the stream if it is not read to the end
+     */
+    public <M extends Message> Stream<TypedEvent<M>> history(NodePattern<M> nodes) {
+        return history(nodes, LogQuery.ALL);
+    }
+
+    /**
+     * Returns the typed changes that the commits of a query made to some nodes, as {@link ConfigBranch#history(NodePattern, LogQuery)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes
+     * @param query the authors, period and message
+     * @return an event for each commit; close the stream if it is not read to the end
+     */
+    public <M extends Message> Stream<TypedEvent<M>> history(NodePattern<M> nodes, LogQuery query) {
+        return past().of(nodes, query).all();
+    }
+
+    /**
+     * Returns the first events of {@link #history(NodePattern, LogQuery)}, with the bounded work of {@link #log(LogQuery, int)}.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes
+     * @param query the authors, period and message
+     * @param limit greatest number of commits on the page, at least 1
+     * @return the page
+     */
+    public <M extends Message> TypedEvent.Page<M> history(NodePattern<M> nodes, LogQuery query, int limit) {
+        return past().of(nodes, query).page(limit);
+    }
+
+    /**
+     * Returns the commits of {@link #log(LogQuery)} with the changes of single nodes of any type, as {@link ConfigBranch#history(LogQuery)} does.
+     *
+     * @param query the path, authors, period and message
+     * @return an event for each commit; close the stream if it is not read to the end
+     */
+    public Stream<TypedEvent<Message>> history(LogQuery query) {
+        return past().of(query).all();
+    }
+
+    /**
+     * Returns the first events of {@link #history(LogQuery)}, with the bounded work of {@link #log(LogQuery, int)}.
+     *
+     * @param query the path, authors, period and message
+     * @param limit greatest number of commits on the page, at least 1
+     * @return the page
+     */
+    public TypedEvent.Page<Message> history(LogQuery query, int limit) {
+        return past().of(query).page(limit);
     }
 
     /**
@@ -389,6 +468,16 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
+     * Does what {@link #blame(String)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @return the commits by the names of the fields
+     */
+    public SortedMap<String, Commit> blame(NodePath<?> node) {
+        return blame(CheckedPath.ofOwnFields(this, node));
+    }
+
+    /**
      * Returns which commit of {@link #log()} gave each field of a node the value that it has here. Unlike
      * {@link #blame(String)}, it names the merge for a value from another branch, so the first parent of each commit has the
      * value that this branch had before.
@@ -398,6 +487,16 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public SortedMap<String, Commit> firstParentBlame(String path) {
         return fieldBlame(path, true);
+    }
+
+    /**
+     * Does what {@link #firstParentBlame(String)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @return the commits by the names of the fields
+     */
+    public SortedMap<String, Commit> firstParentBlame(NodePath<?> node) {
+        return firstParentBlame(CheckedPath.ofOwnFields(this, node));
     }
 
     /**
@@ -438,6 +537,17 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
+     * Does what {@link #blame(String, FieldPath)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param field the value whose leaves are wanted
+     * @return the leaves that are set
+     */
+    public List<LeafOrigin> blame(NodePath<?> node, FieldPath field) {
+        return blame(CheckedPath.ofOwnFields(this, node), field);
+    }
+
+    /**
      * Returns the same as {@link #blame(String, FieldPath)}, but names the merge for a value from another branch.
      *
      * @param path the path of the node
@@ -447,6 +557,17 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public List<LeafOrigin> firstParentBlame(String path, FieldPath field) {
         return leafBlame(path, field, true);
+    }
+
+    /**
+     * Does what {@link #firstParentBlame(String, FieldPath)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param field the value whose leaves are wanted
+     * @return the leaves that are set
+     */
+    public List<LeafOrigin> firstParentBlame(NodePath<?> node, FieldPath field) {
+        return firstParentBlame(CheckedPath.ofOwnFields(this, node), field);
     }
 
     private List<LeafOrigin> leafBlame(String path, FieldPath field, boolean isFirstParent) {
@@ -498,6 +619,26 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
+     * Does what {@link #referencesTo(String)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @return the references
+     */
+    public Stream<Reference> referencesTo(NodePath<?> node) {
+        return referencesTo(CheckedPath.text(this, node.segments));
+    }
+
+    /**
+     * Does what {@link #referencesTo(String)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @return the references
+     */
+    public Stream<Reference> referencesTo(ContainerPath<?> container) {
+        return referencesTo(CheckedPath.text(this, container.segments));
+    }
+
+    /**
      * Returns the references in the own fields of a node.
      *
      * @param path the path of the node
@@ -507,6 +648,16 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public List<Reference> referencesFrom(String path) {
         return isOnlyKey(path) ? List.of() : reading(() -> ruled().referencesFrom(absolute(path)));
+    }
+
+    /**
+     * Does what {@link #referencesFrom(String)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @return the references
+     */
+    public List<Reference> referencesFrom(NodePath<?> node) {
+        return referencesFrom(CheckedPath.ofOwnFields(this, node));
     }
 
     /**
@@ -535,6 +686,18 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
+     * Returns a node with plain secrets; after {@link NodePath#deep deep()}, with its descendants.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @return the node
+     * @throws SecretException if the root lacks the key, or a secret is spoiled
+     */
+    public <M extends Message> M reveal(NodePath<M> node) {
+        return revealed().get(node);
+    }
+
+    /**
      * Returns this state for reading plain secrets, with {@code get}, {@code list}, {@code stream} and {@code find}. A
      * read that meets a spoiled secret throws {@link SecretException}, so that no device gets a sealed text as a password.
      *
@@ -542,9 +705,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws SecretException if the root lacks the key
      */
     public ConfigSnapshot revealed() {
-        return revealed(spoiled -> {
-            throw new SecretException(spoiled.path(), spoiled.field() + " " + spoiled.message());
-        });
+        return revealed(Revealer.REFUSAL);
     }
 
     /**
@@ -592,6 +753,18 @@ public final class ConfigSnapshot extends AbstractConfigView {
         return reading(() -> SingleSecret.seal(repository.secrets().of(commit.schema()), tree, at, place, plain));
     }
 
+    /**
+     * Does what {@link #seal(String, String, ByteString)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param field the {@link FieldPath} of a secret
+     * @param plain the value
+     * @return the sealed text
+     */
+    public String seal(NodePath<?> node, String field, ByteString plain) {
+        return seal(CheckedPath.text(this, node.segments), field, plain);
+    }
+
     @Override
     @Nullable
     ReadHooks readHooks() {
@@ -631,11 +804,35 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     @Override
-    String remedyForClass() {
-        return tree.context().era() < repository.context().era()
-                ? "this commit is from before a migration that converted values, so it has types of its own; read it without a class,"
-                        + " as a DynamicMessage, or with getField"
-                : super.remedyForClass();
+    NodeType programTypes(NodeType stored) {
+        return classes().types(stored);
+    }
+
+    private ProgramClasses classes() {
+        ProgramClasses known = classes;
+        if (known == null) {
+            known = reading(() -> ProgramClasses.of(
+                    repository, commit.schema(), tree.context().rootType()));
+            classes = known;
+        }
+        return known;
+    }
+
+    @Override
+    Message inProgramClasses(String path, Message message) {
+        return classes().convert(ConfigPath.parse(path), message, unfit -> {
+            throw new TypeMismatchException(
+                    path,
+                    "this commit is from before a migration, and its " + unfit.path()
+                            + " does not fit the new type; read it without a class, as a DynamicMessage, or with getField");
+        });
+    }
+
+    @Override
+    @Nullable
+    ConfigPath lookUp(Tree shown, UniqueValue wanted) {
+        ConfigPath found = repository.checks().rules().lookUp(wanted, commit.schema(), tree, tree);
+        return found != null && isVisible(found.toString()) ? found : null;
     }
 
     /** Returns the tree with its hidden nodes. */
@@ -648,4 +845,20 @@ public final class ConfigSnapshot extends AbstractConfigView {
     public String toString() {
         return commit.id().toString();
     }
+
+    /**
+     * The commit that set one leaf of a node, as {@link ConfigSnapshot#blame(String, FieldPath)} finds it.
+     *
+     * @param field the place of the leaf
+     * @param pointer the same place in the JSON of the node (RFC 6901)
+     * @param commit the commit that gave the leaf its present value
+     * @param isInexact whether the commit follows pruned ones, so that the leaf was set at or before it, possibly by another author
+     * @param layer the path of the node in which that commit set an {@linkplain ConfigSnapshot#effective inherited} leaf; null for an own one
+     */
+    public record LeafOrigin(
+            FieldPath field,
+            String pointer,
+            Commit commit,
+            boolean isInexact,
+            @Nullable String layer) {}
 }

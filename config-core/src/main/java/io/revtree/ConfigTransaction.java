@@ -2,11 +2,11 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.hooks.SeenChanges;
 import io.revtree.internal.check.hooks.Worktree;
+import io.revtree.internal.check.rules.UniqueValue;
 import io.revtree.internal.check.secrets.EditSealer;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.check.secrets.SecretMerge;
@@ -21,12 +21,13 @@ import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
 import io.revtree.internal.commit.write.CarriedUpgrade;
-import io.revtree.internal.commit.write.LostUpdateCheck;
 import io.revtree.internal.commit.write.TransactionConditions;
 import io.revtree.internal.commit.write.TransactionMerge;
 import io.revtree.internal.commit.write.TransactionMoves;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.ReadSet;
+import io.revtree.internal.tree.diff.ReadSet.Isolation;
 import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.Node;
@@ -35,11 +36,11 @@ import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.PartialEdit;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.UnfitValues;
-import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
 import java.util.Collection;
 import java.util.List;
@@ -57,12 +58,11 @@ import org.jspecify.annotations.Nullable;
  * edits, which others see only after the commit. A transaction that is cancelled, or closed without a commit, leaves
  * nothing behind. It sees every commit that was acknowledged before it began, whichever process made it.
  *
- * <p>Commits that others make meanwhile are merged field by field and child by child. If both sides changed the same
- * place differently, nothing is committed and {@link #commit} throws {@link MergeConflictException};
- * {@link ConfigBranch#transact} runs the edits again then, and also if both sides made the same change. A value that was only
- * read does not conflict, unless the transaction is {@linkplain CommitOptions#serializable serializable} or {@link #require} names it.
+ * <p>Commits that others make meanwhile are merged field by field and child by child. If they changed the same place differently, or data
+ * that this transaction has read, nothing is committed and {@link #commit} throws {@link MergeConflictException};
+ * {@link ConfigBranch#transact} runs its function again then. docs/reference/transactions.md has the rules.
  *
- * <p>Every use after the end throws {@link ClosedTransactionException}. Not thread-safe.
+ * <p>Every use after the end throws {@link ConfigException}. Not thread-safe.
  */
 public final class ConfigTransaction extends TreeEditor implements PreparedCommit, AutoCloseable {
 
@@ -71,14 +71,19 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     private final ConfigPath place;
     private final Worktree worktree;
 
-    /** True if this transaction is part of another one, which makes the commit. */
-    private final boolean joined;
+    private final CommitOptions options;
+
+    /** Undoes the edits of a transaction that is part of another one, which makes the commit; null if it makes its own. */
+    private final @Nullable Runnable undo;
 
     private @Nullable Base base;
     private final TransactionConditions conditions;
 
     /** True if this transaction began on a state that lacks required content, so it cannot be committed. */
     private boolean lacksContent;
+
+    /** The number of edits that the worktree had when this transaction began. */
+    private final long editsBefore;
 
     private boolean hasDroppedEdits;
     private String author;
@@ -89,13 +94,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** The only change that may land; null for any. */
     private @Nullable ChangeId expectedChange;
 
-    private @Nullable Deadline deadline;
-    private @Nullable Consumer<Candidate> previewed;
-
     /** The rights of the author; null for all. */
     private @Nullable Guard guard;
-
-    private CommitInfo.Leniency leniency = CommitInfo.Leniency.NONE;
 
     private final TransactionMoves moves;
     private final Sealing sealing;
@@ -109,8 +109,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** Makes the edits anew on a head that they conflict with, or returns null; null if a conflict is final. */
     private @Nullable Function<BranchHead, @Nullable Tree> repetition;
 
-    /** Makes a change that others have made too a conflict; null if the two count as one. */
-    private @Nullable LostUpdateCheck lostUpdates;
+    /** True for the transaction of a function, which can run again instead of losing an update. */
+    private boolean isOfFunction;
 
     /** The exception of a commit that other writers have overtaken; null without one. */
     private @Nullable ConfigException loss;
@@ -118,7 +118,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** The effect of the commit; null without one. */
     private @Nullable CommitOutcome outcome;
 
-    private final EditSummary summary = new EditSummary();
+    private final EditSummary summary;
 
     /** The newer schema that is committed with the edits; null for none. */
     private @Nullable CarriedUpgrade upgrade;
@@ -150,13 +150,20 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /** Creates a transaction whose paths are relative to {@code place}. */
-    ConfigTransaction(Repository repository, Branch branch, Base base, ConfigPath place, CommitOptions options) {
+    ConfigTransaction(
+            Repository repository,
+            Branch branch,
+            Base base,
+            ConfigPath place,
+            CommitOptions options,
+            Isolation isolation) {
         this(
                 repository,
                 branch,
                 base,
                 place,
                 options,
+                options.isSerializable() ? Isolation.SERIALIZABLE : isolation,
                 TransactionId.random(),
                 Sealing.with(options.keys(repository.settings())));
     }
@@ -167,83 +174,127 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             Base base,
             ConfigPath place,
             CommitOptions options,
+            Isolation isolation,
             TransactionId id,
             Sealing sealing) {
-        this(
-                repository,
-                branch,
-                base,
-                place,
-                id,
-                sealing,
-                null,
-                new ReadSet(options.isSerializable()),
-                options.isStrict());
-        this.lostUpdates = options.isSerializable() ? new LostUpdateCheck(null, null) : null;
-        this.author = options.authorOr(author);
-        this.message = options.message();
-        this.expectedChange = options.expected();
-        this.deadline = options.deadline();
-        this.previewed = options.previewed();
-
-        this.leniency = options.leniency();
-        this.guard = options.newGuard();
-    }
-
-    /** @param outer the worktree of the commit that this transaction joins; null if it makes its own */
-    private ConfigTransaction(
-            Repository repository,
-            Branch branch,
-            Base base,
-            ConfigPath place,
-            TransactionId id,
-            Sealing sealing,
-            @Nullable Worktree outer,
-            ReadSet reads,
-            boolean strict) {
-        super(strict);
+        super(options.isStrict());
         this.repository = repository;
         this.branch = branch;
         this.base = base;
         this.place = place;
+        this.options = options;
         this.sealing = sealing;
-        this.worktree = outer == null
-                ? new Worktree(
-                        branch.hooks(),
-                        id,
-                        () -> rehearsal != null ? rehearsal : repository.sealer(schemaOn(base().commit()), sealing),
-                        base.tree(),
-                        reads)
-                : new Worktree(branch.hooks(), id, outer::filter, outer.tree(), reads);
-        this.joined = outer != null;
+        this.worktree = new Worktree(
+                branch.hooks(),
+                id,
+                () -> rehearsal != null ? rehearsal : repository.sealer(schemaOn(base().commit()), sealing),
+                base.tree(),
+                new ReadSet(isolation));
+        this.undo = null;
+        this.editsBefore = 0;
         this.conditions = new TransactionConditions(repository, worktree, sealing);
         this.moves = new TransactionMoves(repository, branch);
-        this.author = repository.settings().author();
+        this.summary = new EditSummary();
+        this.author = options.authorOr(repository.settings().author());
+        this.message = options.message();
+        this.expectedChange = options.expected();
+        this.guard = options.newGuard();
     }
 
-    /** Runs edits that join the transaction for which a before hook was called; either all of them do or none. */
-    static <R> R within(
-            Worktree outer,
+    /**
+     * Creates a part of another commit, which edits its worktree.
+     *
+     * @param outer the transaction of a function; null for the commit that a before hook was called for
+     */
+    private ConfigTransaction(
             Repository repository,
             Branch branch,
-            boolean strict,
+            Worktree worktree,
+            @Nullable ConfigTransaction outer,
+            CommitOptions options) {
+        super(options.isStrict());
+        this.repository = repository;
+        this.branch = branch;
+        this.base = outer == null ? Base.of(branch.head()) : outer.base();
+        this.place = ConfigPath.ROOT;
+        this.options = options;
+        this.sealing = outer == null ? new Sealing(null) : outer.sealing;
+        this.worktree = worktree;
+        this.conditions = new TransactionConditions(repository, worktree, sealing);
+        this.moves = outer == null ? new TransactionMoves(repository, branch) : outer.moves;
+        this.summary = outer == null ? new EditSummary() : outer.summary;
+        this.author = repository.settings().author();
+        this.guard = outer == null ? null : outer.guard;
+        this.editsBefore = worktree.edits();
+        Runnable ofTree = worktree.savepoint();
+        Runnable ofSummary = summary.savepoint();
+        this.undo = () -> {
+            ofTree.run();
+            ofSummary.run();
+        };
+    }
+
+    /** Runs edits that join the commit for which a before hook was called; either all of them do or none. */
+    static <R> R inHook(
+            Worktree commit,
+            Repository repository,
+            Branch branch,
+            CommitOptions options,
             Function<ConfigTransaction, R> edits) {
-        try (ConfigTransaction part = new ConfigTransaction(
-                repository,
-                branch,
-                Base.of(branch.head()),
-                ConfigPath.ROOT,
-                outer.id(),
-                new Sealing(null),
-                outer,
-                outer.reads(),
-                strict)) {
-            Worktree inner = part.worktree;
-            R result = branch.hooks().redirected(inner, () -> edits.apply(part));
-            if (!part.ended()) {
-                outer.take(inner);
-            }
+        return new ConfigTransaction(repository, branch, commit, null, options).runAsPart(edits);
+    }
+
+    /** Runs the function of a nested transaction, whose edits join this one; either all of them do or none. */
+    <R> R nested(CommitOptions given, Function<ConfigTransaction, R> edits) {
+        return new ConfigTransaction(repository, branch, worktree, this, given).runAsPart(edits);
+    }
+
+    private <R> R runAsPart(Function<ConfigTransaction, R> edits) {
+        try {
+            R result = edits.apply(this);
+            refuseDroppedEdits();
+            base = null;
             return result;
+        } finally {
+            end();
+        }
+    }
+
+    /** Runs the function of this transaction, for which its branch is this transaction. */
+    <R extends @Nullable Object> R run(Function<ConfigTransaction, R> function) {
+        isOfFunction = true;
+        R result = branch.hooks().functions().<R>run(this, worktree, () -> function.apply(this));
+        refuseDroppedEdits();
+        return result;
+    }
+
+    private void refuseDroppedEdits() {
+        if (hasDroppedEdits) {
+            throw new ConfigException(
+                    FaultKind.INVALID,
+                    null,
+                    "the function has closed its transaction, so its edits are not committed; remove the try (tx), or call cancel() if"
+                            + " that is meant");
+        }
+    }
+
+    /** Lets a write with other options join this transaction, or refuses it if it would lose one of them. */
+    void admit(CommitOptions given) {
+        repository.checks().refuseInCheck();
+        String lost = given.lostIn(options);
+        if (lost != null) {
+            branch.hooks().functions().refuse("a write with " + lost);
+        }
+        if (given.isSerializable()) {
+            reads().serialize();
+        }
+    }
+
+    /** Refuses a step that only a transaction with its own commit can take. */
+    private void refuseAsPart(String step) {
+        if (undo != null) {
+            branch.hooks().refuseInBeforeHook();
+            branch.hooks().functions().refuse(step + " of a nested transaction");
         }
     }
 
@@ -287,13 +338,11 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      *
      * @param change the {@link ConfigPreview#changeId} of a preview
      * @return this transaction
-     * @throws RejectedChangeException if this transaction joins the commit of a before hook
+     * @throws RejectedChangeException if this transaction joins another commit
      */
     public ConfigTransaction expect(ChangeId change) {
         base();
-        if (joined) {
-            branch.hooks().refuseInBeforeHook();
-        }
+        refuseAsPart("expect");
         expectedChange = Objects.requireNonNull(change, ChangeId.ABSENT);
         return this;
     }
@@ -306,13 +355,18 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * @throws RevisionNotFoundException if there is no such revision
      * @throws ShiftedElementException if a position in the path may belong to another element by now
      */
-    public void restore(String path, String revision) {
+    public void restore(String path, CharSequence revision) {
+        restore(path, revision, true);
+    }
+
+    private void restore(String path, CharSequence revision, boolean isDeep) {
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
         noteReplacement(at);
         repository.reading(from, () -> {
-            UnaryOperator<Tree> restore = RestoreEdit.of(
+            UnaryOperator<Tree> whole = RestoreEdit.of(
                     repository, at, from, base().commit(), base().tree().context());
+            UnaryOperator<Tree> restore = isDeep ? whole : RestoreEdit.ofOwnFields(at, whole);
             make(new EditDescription("restore", at), PartialEdit.of(visible(), at, tree -> {
                 if (worktree.filter() instanceof EditSealer sealer) {
                     repository.noteSource(sealer.sealing(), from);
@@ -326,6 +380,27 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }));
             return at;
         });
+    }
+
+    /**
+     * Does what {@link #restore(String, CharSequence)} does, for a typed path. Without {@link NodePath#deep deep()}, a node that exists in both
+     * states keeps its children as they are.
+     *
+     * @param node the path of the node
+     * @param revision the state to restore
+     */
+    public void restore(NodePath<?> node, CharSequence revision) {
+        restore(CheckedPath.text(this, node.segments), revision, node.segments.isDeep());
+    }
+
+    /**
+     * Does what {@link #restore(String, CharSequence)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param revision the state to restore
+     */
+    public void restore(ContainerPath<?> container, CharSequence revision) {
+        restore(CheckedPath.text(this, container.segments), revision);
     }
 
     /** See {@link Bridge#forbid}. */
@@ -344,11 +419,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                                     branch,
                                     new Base(base().commit(), edited()),
                                     place,
+                                    CommitOptions.standard(),
+                                    Isolation.MERGING,
                                     id(),
-                                    sealing,
-                                    null,
-                                    new ReadSet(false),
-                                    false)
+                                    sealing)
                             .forPreview()) {
                         copy.rehearsal = through;
                         copy.guard = guard;
@@ -422,17 +496,44 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /**
+     * Does what {@link #move(String, String)} does, for a typed path.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param renamed its path with the new key
+     */
+    public <M extends Message> void move(NodePath<M> node, NodePath<M> renamed) {
+        move(CheckedPath.text(this, node.segments), CheckedPath.text(this, renamed.segments));
+    }
+
+    /**
      * Makes the commit depend on a value that was read. If others change anything at the path or below it before this
      * transaction is committed, that is a conflict.
      *
-     * @param path the path of a node, a whole subtree, or a container
+     * @param path a node, a container or a pattern, each with everything below it
      * @return this transaction
      * @throws InvalidPathException if the path is not valid
      * @throws NodeNotFoundException if the schema does not know the path
      */
     public ConfigTransaction require(String path) {
-        worktree.required().add(edited().spelled(absolute(path)));
+        if (PathPattern.hasWildcard(path)) {
+            reads().require(new TrackedRead.Matches(
+                    examined(ConfigPath.parse(path).with(PathPattern.ANY).toString())
+                            .toString()));
+        } else {
+            worktree.required().add(edited().spelled(absolute(path)));
+        }
         return this;
+    }
+
+    /**
+     * Does what {@link #require(String)} does, for a typed path.
+     *
+     * @param nodes a node, a container or a pattern, each with everything below it
+     * @return this transaction
+     */
+    public ConfigTransaction require(NodePattern<?> nodes) {
+        return require(CheckedPath.text(this, nodes.segments));
     }
 
     /**
@@ -450,7 +551,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     public ConfigTransaction require(String path, int depth, RevisionId content) {
         ConfigPath at = edited().spelled(absolute(path));
         var wanted = new TransactionConditions.Content(at, depth, content.blob(), visible());
-        if (!joined) {
+        if (undo == null) {
             conditions.require(wanted);
             lacksContent |= reading(() -> !wanted.isIn(base().tree()));
             return this;
@@ -458,6 +559,30 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         // The commit that this joins knows only places that must not change from now on.
         conditions.requireNow(wanted, base().commit(), edited().hash());
         return require(path);
+    }
+
+    /**
+     * Does what {@link #require(String, int, RevisionId)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param depth the depth for which the hash was made
+     * @param content the hash
+     * @return this transaction
+     */
+    public ConfigTransaction require(NodePath<?> node, int depth, RevisionId content) {
+        return require(CheckedPath.text(this, node.segments), depth, content);
+    }
+
+    /**
+     * Does what {@link #require(String, int, RevisionId)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param depth the depth for which the hash was made
+     * @param content the hash
+     * @return this transaction
+     */
+    public ConfigTransaction require(ContainerPath<?> container, int depth, RevisionId content) {
+        return require(CheckedPath.text(this, container.segments), depth, content);
     }
 
     /**
@@ -477,6 +602,28 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /**
+     * Does what {@link #revision(String, int)} does, for a typed path.
+     *
+     * @param node the path of the node
+     * @param depth how many levels of children count; -1 for all
+     * @return the hash
+     */
+    public RevisionId revision(NodePath<?> node, int depth) {
+        return revision(CheckedPath.text(this, node.segments), depth);
+    }
+
+    /**
+     * Does what {@link #revision(String, int)} does, for a typed path.
+     *
+     * @param container the path of the container
+     * @param depth how many levels of children count; -1 for all
+     * @return the hash
+     */
+    public RevisionId revision(ContainerPath<?> container, int depth) {
+        return revision(CheckedPath.text(this, container.segments), depth);
+    }
+
+    /**
      * Returns the result that a commit would have now. Checks are called, and so are before hooks where merging gives
      * another value than they saw. Nothing is written, and the transaction goes on.
      *
@@ -487,9 +634,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     @Override
     public ConfigPreview preview() {
         Base began = base();
-        if (joined) {
-            branch.hooks().refuseInBeforeHook();
-        }
+        refuseAsPart("the preview");
         repository.checkOpen();
         BranchHead head = branch.refresh();
         Tree edited = edited().hash();
@@ -522,8 +667,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * @throws MergeConflictException if others changed a place that {@link #require} names, or that a serializable transaction
      *     depends on; this transaction is then as it was
      */
-    public List<Conflict> rebase(String revision, Function<Conflict, MergeChoice> decide) {
+    public List<Conflict> rebase(CharSequence revision, Function<Conflict, MergeChoice> decide) {
         Base began = base();
+        refuseAsPart("the rebase");
         branch.hooks().refuseInBeforeHook();
         repository.checkOpen();
         CommitObject commit = repository.find(revision);
@@ -569,6 +715,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         Base began = base();
         branch.hooks().refuseInBeforeHook();
         repository.checks().refuseInCheck();
+        if (!equals(branch.hooks().functions().transaction())) {
+            branch.hooks().functions().refuse("the commit of another transaction");
+        }
         if (forPreview) {
             throw new IllegalStateException("these edits run for a preview, and cannot commit; leave that to submit()");
         }
@@ -579,9 +728,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         // wasted.
         boolean isQuick = edited.isLight() && branch.hooks().isIdle();
         Tree made = isQuick ? edited : edited.hash();
-        if (lostUpdates != null) {
-            lostUpdates.checkOwnCommits(reads());
-        }
         CommitAttempt attempt = new CommitAttempt() {
             // The conflict after which the edits have run again. Their first run must then not land, since the caller
             // saw a later one.
@@ -658,20 +804,14 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 worktree.id(),
                 author,
                 CommitInfo.noted(
-                        leniency.noteIn(message == null ? summary.message() : message),
+                        options.leniency().noteIn(message == null ? summary.message() : message),
                         guard == null ? "" : guard.note()),
                 expectedChange,
-                leniency,
+                options.leniency(),
                 sealing,
-                deadline,
+                options.deadline(),
                 guard,
-                previewed);
-    }
-
-    /** Makes this the transaction of a function, which can run again instead of losing an update. */
-    ConfigTransaction ofFunction(LostUpdateCheck check) {
-        lostUpdates = check;
-        return this;
+                options.previewed());
     }
 
     /** Makes this a transaction that cannot be committed. */
@@ -680,19 +820,27 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return this;
     }
 
+    /** Returns edits as a function whose result is its transaction. */
+    static Function<ConfigTransaction, ConfigTransaction> returningItself(Consumer<ConfigTransaction> edits) {
+        return transaction -> {
+            edits.accept(transaction);
+            return transaction;
+        };
+    }
+
     /**
      * Lets a few edits run again within the commit, on a head that they conflict with. That head may be the draft of
      * another thread, so concurrent edits of one value share a write instead of losing to each other.
      *
      * @param edits the edits that this transaction has made
-     * @param options those that this transaction began with
      */
-    void repeatOnConflict(Consumer<ConfigTransaction> edits, CommitOptions options) {
+    void repeatOnConflict(Consumer<ConfigTransaction> edits) {
         repetition = head -> {
             try (ConfigTransaction again = new ConfigTransaction(
-                            repository, branch, Base.of(head), place, options, id(), sealing)
+                            repository, branch, Base.of(head), place, options, reads().isolation(), id(), sealing)
                     .forPreview()) {
-                boolean isInTime = branch.limited(repository.settings().hookTimeout(), () -> edits.accept(again));
+                boolean isInTime =
+                        branch.limited(repository.settings().hookTimeout(), () -> again.run(returningItself(edits)));
                 return isInTime && !again.lacksContent && again.info().equals(info()) ? again.edited() : null;
             } catch (RuntimeException e) {
                 return null; // the head may never land, so only a try on a head in the store can refuse the edits
@@ -726,8 +874,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private TransactionMerge merge(BranchHead head, Base began, Tree made) {
         checkSameEra(began, head);
+        boolean refusesEqualChanges = isOfFunction || reads().isolation() == Isolation.SERIALIZABLE;
         return new TransactionMerge(
-                began.commit(), began.tree(), made, visible(), merger(head), conditions, moves, lostUpdates);
+                began.commit(), began.tree(), made, visible(), merger(head), conditions, moves, refusesEqualChanges);
     }
 
     private TransactionMerge.Result merged(BranchHead head, Base began, Tree made) {
@@ -744,7 +893,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /**
      * Ends the transaction and discards its edits.
      *
-     * @throws ClosedTransactionException if it has ended already
+     * @throws ConfigException if it has ended already
      */
     public void cancel() {
         base();
@@ -754,13 +903,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** Cancels the transaction if it has not ended. */
     @Override
     public void close() {
-        hasDroppedEdits |= !ended() && !summary.isEmpty();
+        hasDroppedEdits |= !ended() && worktree.edits() > editsBefore;
         end();
-    }
-
-    /** Returns whether {@link #close} has discarded edits that were neither committed nor cancelled. */
-    boolean hasDroppedEdits() {
-        return hasDroppedEdits;
     }
 
     boolean ended() {
@@ -768,16 +912,20 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     private void end() {
+        if (undo == null) {
+            worktree.end();
+        } else if (base != null) {
+            undo.run();
+        }
         base = null;
-        worktree.end();
     }
 
     Base base() {
         Base began = base;
         if (began == null) {
-            throw new ClosedTransactionException("transaction " + id() + " has ended; begin a new one");
+            throw new ConfigException(FaultKind.INVALID, null, "transaction " + id() + " has ended; begin a new one");
         }
-        if (joined) {
+        if (undo != null) {
             Worktree _ = branch.hooks().currentWorktree(); // throws if the hook has used up its time
         }
         return began;
@@ -821,13 +969,24 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return guard == null || branch.hooks().currentWorktree() == worktree ? NodeSet.ALL : guard.visible();
     }
 
+    @Override
+    ReadSet reads() {
+        return worktree.reads();
+    }
+
     Worktree worktree() {
         return worktree;
     }
 
     @Override
-    ReadSet reads() {
-        return worktree.reads();
+    Message revealed(String path, int depth) {
+        return revealed(worktree, repository, path, depth);
+    }
+
+    @Override
+    @Nullable
+    ConfigPath lookUp(Tree tree, UniqueValue wanted) {
+        return branch.lookUp(wanted, tree);
     }
 
     /** Makes a concurrent change of the fields that the function has read a conflict. */

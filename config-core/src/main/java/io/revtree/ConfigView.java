@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * its end.
  *
  * <p>Every read can throw {@link InvalidPathException} for a malformed path, {@link NodeNotFoundException} if nothing
- * is there, {@link TypeMismatchException} for a container where a node is expected, {@link NotAContainerException} for
- * the reverse, {@link CorruptObjectException} if the store is damaged, and the exceptions of the store.
+ * is there, {@link TypeMismatchException} for a container where a node is expected, {@link ConfigException} for
+ * the reverse and for damage, and the exceptions of the store. A path or a pattern that the schema cannot have throws too, also from
+ * {@code exists}, {@code getIfPresent} and {@code find}.
  */
 public interface ConfigView {
 
@@ -43,7 +44,7 @@ public interface ConfigView {
      * @param depth how many levels of children to read; -1 for all
      * @return the node and its children in one message
      * @throws NodeNotFoundException if there is no such node
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the result is larger than {@link #READ_BYTES_MAX}
      */
     Message get(String path, int depth);
 
@@ -53,7 +54,7 @@ public interface ConfigView {
      * @param path the path of the node
      * @return the whole subtree in one message
      * @throws NodeNotFoundException if there is no such node
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the result is larger than {@link #READ_BYTES_MAX}
      */
     default Message getDeep(String path) {
         return get(path, -1);
@@ -81,7 +82,7 @@ public interface ConfigView {
      * @return the node and its children in one message
      * @throws NodeNotFoundException if there is no such node
      * @throws TypeMismatchException if the node has another type
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the result is larger than {@link #READ_BYTES_MAX}
      */
     <M extends Message> M get(String path, int depth, Class<M> type);
 
@@ -94,7 +95,7 @@ public interface ConfigView {
      * @return the whole subtree in one message
      * @throws NodeNotFoundException if there is no such node
      * @throws TypeMismatchException if the node has another type
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the result is larger than {@link #READ_BYTES_MAX}
      */
     default <M extends Message> M getDeep(String path, Class<M> type) {
         return get(path, -1, type);
@@ -131,8 +132,7 @@ public interface ConfigView {
      *
      * @param container the path of the container
      * @return the own fields of each child
-     * @throws NotAContainerException if the path does not name a container
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the path does not name a container, or the result is larger than {@link #READ_BYTES_MAX}
      */
     List<Message> list(String container);
 
@@ -142,8 +142,7 @@ public interface ConfigView {
      * @param container the path of the container
      * @param depth how many levels to read below each child; -1 for all
      * @return a message for each child
-     * @throws NotAContainerException if the path does not name a container
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the path does not name a container, or the result is larger than {@link #READ_BYTES_MAX}
      */
     List<Message> list(String container, int depth);
 
@@ -154,9 +153,8 @@ public interface ConfigView {
      * @param container the path of the container
      * @param type the generated class of the children
      * @return the own fields of each child
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container, or the result is larger than {@link #READ_BYTES_MAX}
      * @throws TypeMismatchException if the children have another type
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
      */
     <M extends Message> List<M> list(String container, Class<M> type);
 
@@ -168,9 +166,8 @@ public interface ConfigView {
      * @param depth how many levels to read below each child; -1 for all
      * @param type the generated class of the children
      * @return a message for each child
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container, or the result is larger than {@link #READ_BYTES_MAX}
      * @throws TypeMismatchException if the children have another type
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
      */
     <M extends Message> List<M> list(String container, int depth, Class<M> type);
 
@@ -180,7 +177,7 @@ public interface ConfigView {
      * @param container the path of the container
      * @param page where the page begins, and its size
      * @return the own fields of each child on the page
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     List<Message> list(String container, PageRequest page);
 
@@ -192,7 +189,7 @@ public interface ConfigView {
      * @param page where the page begins, and its size
      * @param type the generated class of the children
      * @return the own fields of each child on the page
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      * @throws TypeMismatchException if the children have another type
      */
     <M extends Message> List<M> list(String container, PageRequest page, Class<M> type);
@@ -202,7 +199,7 @@ public interface ConfigView {
      *
      * @param container the path of the container
      * @return the own fields of each child; close the stream if it is not read to the end
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     Stream<Message> stream(String container);
 
@@ -214,7 +211,7 @@ public interface ConfigView {
      * @param type the generated class of the children
      * @return the own fields of each child; close the stream if it is not read to the end. Reading it throws
      *     {@link TypeMismatchException} if a child has another type
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     <M extends Message> Stream<M> stream(String container, Class<M> type);
 
@@ -224,7 +221,7 @@ public interface ConfigView {
      *
      * @param container the path of the container
      * @return the keys; close the stream if it is not read to the end
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     Stream<String> keys(String container);
 
@@ -234,7 +231,7 @@ public interface ConfigView {
      * @param container the path of the container
      * @param page where the page begins, and its size
      * @return the keys
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     default List<String> keys(String container, PageRequest page) {
         try (Stream<String> all = keys(container)) {
@@ -252,7 +249,7 @@ public interface ConfigView {
      *
      * @param container the path of the container
      * @return how many children there are
-     * @throws NotAContainerException if the path does not name a container
+     * @throws ConfigException if the path does not name a container
      */
     long count(String container);
 
@@ -260,7 +257,8 @@ public interface ConfigView {
      * Returns whether there is a node at a path, or a container of an existing node.
      *
      * @param path the path of a node or a container
-     * @return false also if the schema has no such child
+     * @return false also for an unset single child
+     * @throws NodeNotFoundException if the schema cannot have the path
      * @throws InvalidPathException if the path is malformed
      */
     boolean exists(String path);
@@ -278,7 +276,7 @@ public interface ConfigView {
     // Typed paths
 
     /**
-     * Returns a node without its children.
+     * Returns a node without its children, or after {@link NodePath#deep deep()} with them.
      *
      * @param <M> the type of the node
      * @param node the path of the node
@@ -286,7 +284,33 @@ public interface ConfigView {
      * @throws NodeNotFoundException if there is no such node
      */
     default <M extends Message> M get(NodePath<M> node) {
-        return get(CheckedPath.text(this, node.segments), node.type());
+        String path = CheckedPath.text(this, node.segments);
+        return node.segments.isDeep() ? getDeep(path, node.type()) : get(path, node.type());
+    }
+
+    /**
+     * Returns a node with some levels of its children.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param depth how many levels of children to read; -1 for all
+     * @return the node and its children in one message
+     * @throws NodeNotFoundException if there is no such node
+     */
+    default <M extends Message> M get(NodePath<M> node, int depth) {
+        return get(CheckedPath.text(this, node.segments), depth, node.type());
+    }
+
+    /**
+     * Returns one value in the own fields of a node, as {@link #getField(String, String)} does.
+     *
+     * @param node the path of the node
+     * @param field a {@link FieldPath}
+     * @return the value
+     * @throws NodeNotFoundException if there is no such node
+     */
+    default FieldValue getField(NodePath<?> node, String field) {
+        return getField(CheckedPath.ofOwnFields(this, node), field);
     }
 
     /**
@@ -296,7 +320,7 @@ public interface ConfigView {
      * @param node the path of the node
      * @return the whole subtree in one message
      * @throws NodeNotFoundException if there is no such node
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the result is larger than {@link #READ_BYTES_MAX}
      */
     default <M extends Message> M getDeep(NodePath<M> node) {
         return getDeep(CheckedPath.text(this, node.segments), node.type());
@@ -310,6 +334,9 @@ public interface ConfigView {
      * @return the node's own fields, or empty
      */
     default <M extends Message> Optional<M> getIfPresent(NodePath<M> node) {
+        if (node.segments.isDeep()) {
+            return exists(node) ? Optional.of(getDeep(node)) : Optional.empty();
+        }
         return Optional.ofNullable(getIfPresent(CheckedPath.text(this, node.segments), node.type()));
     }
 
@@ -329,10 +356,22 @@ public interface ConfigView {
      * @param <M> the type of the children
      * @param container the path of the container
      * @return the own fields of each child
-     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     * @throws ConfigException if the result is larger than {@link #READ_BYTES_MAX}
      */
     default <M extends Message> List<M> list(ContainerPath<M> container) {
-        return list(CheckedPath.text(this, container.segments), container.segments.type());
+        return list(container, container.segments.depth());
+    }
+
+    /**
+     * Returns all children of a container, each with some levels below it.
+     *
+     * @param <M> the type of the children
+     * @param container the path of the container
+     * @param depth how many levels to read below each child; -1 for all
+     * @return a message for each child
+     */
+    default <M extends Message> List<M> list(ContainerPath<M> container, int depth) {
+        return list(CheckedPath.text(this, container.segments), depth, container.type());
     }
 
     /**
@@ -344,7 +383,12 @@ public interface ConfigView {
      * @return the own fields of each child on the page
      */
     default <M extends Message> List<M> list(ContainerPath<M> container, PageRequest page) {
-        return list(CheckedPath.text(this, container.segments), page, container.segments.type());
+        String path = CheckedPath.text(this, container.segments);
+        return container.segments.isDeep()
+                ? keys(path, page).stream()
+                        .map(key -> getDeep(path + "/" + key, container.type()))
+                        .toList()
+                : list(path, page, container.type());
     }
 
     /**
@@ -355,7 +399,30 @@ public interface ConfigView {
      * @return the own fields of each child; close the stream if it is not read to the end
      */
     default <M extends Message> Stream<M> stream(ContainerPath<M> container) {
-        return stream(CheckedPath.text(this, container.segments), container.segments.type());
+        return container.segments.isDeep()
+                ? find(container).map(Map.Entry::getValue)
+                : stream(CheckedPath.text(this, container.segments), container.type());
+    }
+
+    /**
+     * Streams the keys of all children of a container, written as in a path. {@link #find(NodePattern)} returns typed paths instead.
+     *
+     * @param container the path of the container
+     * @return the encoded keys; close the stream if it is not read to the end
+     */
+    default Stream<String> keys(ContainerPath<?> container) {
+        return keys(CheckedPath.text(this, container.segments));
+    }
+
+    /**
+     * Returns the keys of one page of the children of a container, written as in a path.
+     *
+     * @param container the path of the container
+     * @param page where the page begins, and its size
+     * @return the encoded keys
+     */
+    default List<String> keys(ContainerPath<?> container, PageRequest page) {
+        return keys(CheckedPath.text(this, container.segments), page);
     }
 
     /**
@@ -376,10 +443,31 @@ public interface ConfigView {
      * @return the path and the own fields of each node; close the stream if it is not read to the end
      */
     default <M extends Message> Stream<Map.Entry<NodePath<M>, M>> find(NodePattern<M> nodes) {
-        CheckedPath<M> pattern = CheckedPath.of(this, nodes.segments);
+        CheckedPath<M> pattern = CheckedPath.of(this, nodes.segments.nodes());
         return find(pattern.toString())
                 .map(node -> Map.entry(
                         pattern.pathOf(ConfigPath.parse(node.path())),
-                        nodes.type().cast(node.message())));
+                        pattern.isDeep()
+                                ? getDeep(node.path(), nodes.type())
+                                : nodes.type().cast(node.message())));
     }
+
+    /**
+     * Returns the child of a container that has a value in a {@code unique} field. An index answers, so the cost does not grow with the
+     * container; the first use of the index in a process reads all nodes that have such fields. A transaction conflicts if others give
+     * the value to another node meanwhile, or change the node that was found.
+     *
+     * <pre>{@code
+     * Optional<Tenant> owner = root.findBy(TENANTS, "spec.vni", 4711);
+     * }</pre>
+     *
+     * @param <M> the type of the children
+     * @param container the path of the container
+     * @param field the proto name of the field, with dots for sub-messages; for a list, any element counts
+     * @param value the value as its getter returns it
+     * @return the child; empty if none has the value. An unset field has no value
+     * @throws InvalidPathException if the children have no such field, or it is not unique
+     * @throws TypeMismatchException if the value does not fit the field
+     */
+    <M extends Message> Optional<M> findBy(ContainerPath<M> container, String field, Object value);
 }

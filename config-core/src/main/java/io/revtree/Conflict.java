@@ -27,7 +27,7 @@ public record Conflict(
         @Nullable Message base,
         @Nullable Message ours,
         @Nullable Message theirs,
-        ConflictValues values,
+        Values values,
         @Nullable CommitId reverted) {
 
     /**
@@ -41,7 +41,7 @@ public record Conflict(
      */
     public Conflict(
             String path, String field, @Nullable Message base, @Nullable Message ours, @Nullable Message theirs) {
-        this(path, field, base, ours, theirs, ConflictValues.NONE, null);
+        this(path, field, base, ours, theirs, Values.NONE, null);
     }
 
     @Override
@@ -63,5 +63,64 @@ public record Conflict(
     @Override
     public String toString() {
         return "Conflict[path=%s, field=%s, base=%s, ours=%s, theirs=%s]".formatted(path, field, base, ours, theirs);
+    }
+
+    /**
+     * The value that one side of a {@link Conflict} has at its place.
+     *
+     * @param field the {@link FieldPath} of the value on this side, whose positions can differ from those of the other sides;
+     *     for a run of elements, that of the first one. In a oneof it names the member that this side has
+     * @param pointer the same place as a JSON Pointer (RFC 6901) into the JSON of this side's node
+     * @param count the number of elements in a run; 0 for any other value
+     * @param json the value in protobuf's JSON mapping, on one line; an array for a run. A run of children has the own fields of
+     *     the first 100
+     */
+    public record Value(String field, String pointer, int count, String json) {}
+
+    /** The values that a {@link Conflict} in a field is about. They are found when they are asked for. Thread-safe. */
+    public interface Values {
+
+        /** No values, as in a conflict of a whole node. */
+        Values NONE = of(null, null, null);
+
+        /**
+         * Returns the value in the common ancestor.
+         *
+         * @return the value; null if it is unset, or a run has no elements there
+         */
+        @Nullable
+        Value base();
+
+        /**
+         * Returns the value on the branch that is merged into.
+         *
+         * @return the value; null if it is unset, or a run has no elements there
+         */
+        @Nullable
+        Value ours();
+
+        /**
+         * Returns the value on the side that is merged.
+         *
+         * @return the value; null if it is unset, or a run has no elements there
+         */
+        @Nullable
+        Value theirs();
+
+        /**
+         * Returns values that are known already.
+         *
+         * @param base the value in the common ancestor, or null
+         * @param ours the value on the branch, or null
+         * @param theirs the value on the side that is merged, or null
+         * @return the values
+         */
+        static Values of(@Nullable Value base, @Nullable Value ours, @Nullable Value theirs) {
+            record Known(
+                    @Nullable Value base,
+                    @Nullable Value ours,
+                    @Nullable Value theirs) implements Values {}
+            return new Known(base, ours, theirs);
+        }
     }
 }

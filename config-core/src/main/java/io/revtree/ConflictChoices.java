@@ -112,7 +112,7 @@ public final class ConflictChoices {
     }
 
     /**
-     * Returns the function that decides the conflicts of a tree, for {@link ConfigBranch#merge(String, Function)} and
+     * Returns the function that decides the conflicts of a tree, for {@link ConfigBranch#merge(CharSequence, Function)} and
      * its like.
      *
      * @param tree a state of the tree, whose schema knows the paths

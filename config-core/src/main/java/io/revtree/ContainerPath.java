@@ -20,18 +20,15 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A method that takes a typed path first checks it against the schema, without reading any node. It throws
- * {@link NodeNotFoundException} for an unknown field, {@link InvalidPathException} for a key of the wrong kind,
- * {@link NotAContainerException} for a node that is taken for a container, and {@link TypeMismatchException} for the reverse or for a
- * wrong class. In a {@link ConfigProxy}, typed paths begin at the proxy's node.
+ * {@link NodeNotFoundException} for an unknown field, {@link InvalidPathException} for a key of the wrong kind, and {@link ConfigException}
+ * for a wrong class, or a node that is taken for a container. In a {@link ConfigProxy}, typed paths begin at the proxy's node.
  *
  * @param <M> the type of the children
  */
-public final class ContainerPath<M extends Message> {
-
-    final TypedSegments<M> segments;
+public final class ContainerPath<M extends Message> extends NodePattern<M> {
 
     ContainerPath(TypedSegments<M> segments) {
-        this.segments = segments;
+        super(segments);
     }
 
     /**
@@ -109,20 +106,8 @@ public final class ContainerPath<M extends Message> {
         return new NodePattern<>(segments.child(PathPattern.ONE));
     }
 
-    /** Compares the text. */
     @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ContainerPath<?> container && segments.path().equals(container.segments.path());
-    }
-
-    @Override
-    public int hashCode() {
-        return segments.path().hashCode();
-    }
-
-    /** Returns the text with encoded keys, for the methods that take a string. */
-    @Override
-    public String toString() {
-        return segments.path().toString();
+    public ContainerPath<M> deep() {
+        return new ContainerPath<>(segments.deep());
     }
 }

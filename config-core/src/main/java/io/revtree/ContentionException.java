@@ -14,6 +14,6 @@ public final class ContentionException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public ContentionException(String problem) {
-        super(null, problem);
+        super(FaultKind.TRY_AGAIN, null, problem);
     }
 }

@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.Fleet;
@@ -23,6 +24,8 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +50,12 @@ final class CoreBridge implements Bridge {
 
     @Override
     public String checked(ConfigView view, NodePattern<?> pattern) {
-        return CheckedPath.text(view, pattern.segments);
+        return CheckedPath.text(view, pattern.segments.nodes());
+    }
+
+    @Override
+    public <M extends Message> NodePath<M> typedPath(ConfigView view, ConfigPath path, Class<M> type) {
+        return CheckedPath.located(((AbstractConfigView) view).tree().context().rootType(), path, type);
     }
 
     @Override
@@ -297,5 +305,51 @@ final class CoreBridge implements Bridge {
     public <T> void editEach(
             ConfigTransaction transaction, Collection<T> items, BiConsumer<T, ConfigTransaction> edit) {
         transaction.editEach(items, edit);
+    }
+
+    @Override
+    public boolean hasKeyring(ConfigRoot root) {
+        return root.repository().settings().keyring() != null;
+    }
+
+    @Override
+    public ProposalRecords proposalRecords(ConfigRoot root) {
+        root.repository().checkOpen();
+        return root.parts().proposals();
+    }
+
+    @Override
+    public Reconcilers reconcilers(ConfigRoot root, Region targets) {
+        return root.parts().ledgers().within(targets.set());
+    }
+
+    @Override
+    public Confirmations confirmations(ConfigRoot root, String caller, Region visible) {
+        return root.confirmations(caller, visible);
+    }
+
+    @Override
+    public PreparedCommit prepareAnnouncedMerge(ConfigBranch branch, String revision, Consumer<Commit> announcer) {
+        return branch.prepareAnnouncedMerge(revision, announcer);
+    }
+
+    @Override
+    public CommitOptions guardedBy(CommitOptions options, CommitGuard rights) {
+        return options.guardedBy(rights);
+    }
+
+    @Override
+    public @Nullable String firstHidden(ConfigSnapshot state, String path, Message message) {
+        return state.firstHidden(path, message);
+    }
+
+    @Override
+    public Stream<FoundNode> findAfter(ConfigSnapshot state, String pattern, String after) {
+        return state.findAfter(pattern, after);
+    }
+
+    @Override
+    public @Nullable String firstChange(ConfigDiff diff, Region in, Region notIn) {
+        return diff.firstChange(in, notIn);
     }
 }

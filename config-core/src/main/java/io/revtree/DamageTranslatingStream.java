@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Spliterator;

@@ -4,8 +4,6 @@ package io.revtree;
 public final class DeadlineException extends ConfigException {
     private static final long serialVersionUID = 1L;
 
-    private final FaultKind kind;
-
     /**
      * Creates the exception.
      *
@@ -13,11 +11,6 @@ public final class DeadlineException extends ConfigException {
      * @param problem what was wrong, and what to do
      */
     public DeadlineException(FaultKind kind, String problem) {
-        super(null, problem);
-        this.kind = kind;
-    }
-
-    FaultKind kind() {
-        return kind;
+        super(kind, null, problem);
     }
 }

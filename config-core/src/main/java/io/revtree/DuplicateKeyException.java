@@ -12,6 +12,6 @@ public final class DuplicateKeyException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public DuplicateKeyException(String path, String problem) {
-        super(path, problem);
+        super(FaultKind.EXISTS, path, problem);
     }
 }

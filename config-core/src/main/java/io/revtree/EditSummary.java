@@ -28,8 +28,14 @@ final class EditSummary {
         }
     }
 
-    boolean isEmpty() {
-        return named.isEmpty();
+    /** Returns the action that forgets all edits from now on. */
+    Runnable savepoint() {
+        int namedBefore = named.size();
+        long othersBefore = others;
+        return () -> {
+            named.subList(namedBefore, named.size()).clear();
+            others = othersBefore;
+        };
     }
 
     /** Returns the message; for one edit, it is that of the same edit outside a transaction. */

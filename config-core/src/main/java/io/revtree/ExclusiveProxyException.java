@@ -15,6 +15,6 @@ public final class ExclusiveProxyException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public ExclusiveProxyException(String path, String problem) {
-        super(path, problem);
+        super(FaultKind.CONFLICT, path, problem);
     }
 }

@@ -67,7 +67,7 @@ public enum FaultKind {
             cause = carried(inner);
         }
         if (inner instanceof ConfigException known) {
-            return kind(known);
+            return known.kind();
         }
         if (inner instanceof UnknownOutcomeException) {
             return OUTCOME_UNKNOWN;
@@ -87,53 +87,5 @@ public enum FaultKind {
                 || fault instanceof InvocationTargetException
                 || fault instanceof UndeclaredThrowableException;
         return carries ? fault.getCause() : null;
-    }
-
-    private static FaultKind kind(ConfigException fault) {
-        if (fault instanceof ReconcilerException ofReconciler) {
-            return ofReconciler.kind();
-        }
-        if (fault instanceof DeadlineException ofDeadline) {
-            return ofDeadline.kind();
-        }
-        if (fault instanceof FolderException ofFolder) {
-            return ofFolder.kind();
-        }
-        if (fault instanceof PrunedRevisionException) {
-            return GONE;
-        }
-        if (fault instanceof NodeNotFoundException
-                || fault instanceof RevisionNotFoundException
-                || fault instanceof NoTreeException) {
-            return NOT_FOUND;
-        }
-        if (fault instanceof DuplicateKeyException || fault instanceof TreeExistsException) {
-            return EXISTS;
-        }
-        if (fault instanceof MergeConflictException
-                || fault instanceof NoCommonAncestorException
-                || fault instanceof ShiftedElementException
-                || fault instanceof UnexpectedChangeException
-                || fault instanceof ExclusiveProxyException) {
-            return CONFLICT;
-        }
-        if (fault instanceof RejectedChangeException
-                || fault instanceof RuleViolationException
-                || fault instanceof ReadOnlyFieldException) {
-            return REFUSED;
-        }
-        if (fault instanceof LimitExceededException) {
-            return TOO_LARGE;
-        }
-        if (fault instanceof ContentionException
-                || fault instanceof CommitWithdrawnException
-                || fault instanceof CollectionInterruptedException) {
-            return TRY_AGAIN;
-        }
-        if (fault instanceof CorruptObjectException) {
-            return DAMAGED;
-        }
-        // The rest are faults of the call: paths, names, types, keys, schemas, transactions that have ended.
-        return fault instanceof UnreadableTreeException ? STORE : INVALID;
     }
 }

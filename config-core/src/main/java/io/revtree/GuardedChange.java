@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.SecretRoutes;

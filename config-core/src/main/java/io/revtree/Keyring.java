@@ -18,7 +18,9 @@ public final class Keyring {
 
     private static final int ID_BYTES = 4;
 
-    private final KeyFile file;
+    /** Null for a key that exists only in memory. */
+    private final @Nullable KeyFile file;
+
     private final SecretCipher cipher;
 
     /** The keys by id, the newest first. */
@@ -32,6 +34,13 @@ public final class Keyring {
         this.cipher = cipher;
         this.version = file.version();
         this.keys = parse(file, cipher, file.read());
+    }
+
+    private Keyring(SecretCipher cipher) {
+        SecretCipher.PrivateKey key = cipher.read(cipher.withNewKey(null)).getFirst();
+        this.file = null;
+        this.cipher = cipher;
+        this.keys = Map.of(idOf(key.publicKey()), key);
     }
 
     /**
@@ -60,6 +69,15 @@ public final class Keyring {
     }
 
     /**
+     * Generates a key that exists only in memory, for tests. The secrets that it seals are lost with it.
+     *
+     * @return the key
+     */
+    public static Keyring generate() {
+        return new Keyring(SecretCipher.load());
+    }
+
+    /**
      * Returns the id by which sealed texts and messages name a key.
      *
      * @param publicKey the public key
@@ -82,6 +100,7 @@ public final class Keyring {
      * @throws SecretException if the file cannot be read or replaced, or another call is replacing it
      */
     public Keyring withNewKey() {
+        KeyFile file = requireFile();
         file.replace(content -> {
             // A file that has become unusable since it was read stays as it is.
             parse(file, cipher, content);
@@ -133,7 +152,8 @@ public final class Keyring {
         if (publicKey != null && !opens(publicKey)) {
             throw new SecretException(
                     null,
-                    "the key file " + file.path() + " lacks the key " + idOf(publicKey)
+                    (file == null ? "the generated keyring" : "the key file " + file.path()) + " lacks the key "
+                            + idOf(publicKey)
                             + ", with which the secrets are sealed; its newest key is " + idOf(publicKey())
                             + ". Name this tree's key file, in the version that the last `revtree rekey` wrote");
         }
@@ -143,20 +163,29 @@ public final class Keyring {
      * Returns the key file.
      *
      * @return the path as it was given
+     * @throws SecretException if the keys have no file
      */
     public Path file() {
-        return file.path();
+        return requireFile().path();
+    }
+
+    private KeyFile requireFile() {
+        if (file == null) {
+            throw new SecretException(
+                    null, "this keyring exists only in memory; make one with a file by Keyring.generate(Path)");
+        }
+        return file;
     }
 
     /** Returns the file and the ids of its keys. */
     @Override
     public String toString() {
-        return "Keyring[" + file.path() + ": " + String.join(", ", keys.keySet()) + "]";
+        return "Keyring[" + (file == null ? "in memory" : file.path()) + ": " + String.join(", ", keys.keySet()) + "]";
     }
 
     private synchronized Map<String, SecretCipher.PrivateKey> currentKeys() {
-        KeyFile.Version current = file.version();
-        if (current != null && !current.equals(version)) {
+        KeyFile.Version current = file == null ? null : file.version();
+        if (file != null && current != null && !current.equals(version)) {
             keys = parse(file, cipher, file.read());
             version = current;
         }

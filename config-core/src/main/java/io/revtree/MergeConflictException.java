@@ -23,7 +23,7 @@ public final class MergeConflictException extends ConfigException {
 
     /** Creates the exception, with another message if the edits merge but {@code isOutdated}. */
     MergeConflictException(List<Conflict> conflicts, boolean isOutdated) {
-        super(conflicts.get(0).path(), describe(conflicts, isOutdated));
+        super(FaultKind.CONFLICT, conflicts.get(0).path(), describe(conflicts, isOutdated));
         this.conflicts = List.copyOf(conflicts);
     }
 

@@ -11,6 +11,6 @@ public final class NoTreeException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public NoTreeException(String problem) {
-        super(null, problem);
+        super(FaultKind.NOT_FOUND, null, problem);
     }
 }

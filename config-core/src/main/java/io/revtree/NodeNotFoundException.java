@@ -14,6 +14,6 @@ public final class NodeNotFoundException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public NodeNotFoundException(String path, String problem) {
-        super(path, problem);
+        super(FaultKind.NOT_FOUND, path, problem);
     }
 }

@@ -53,6 +53,11 @@ public final class NodePath<M extends Message> extends NodePattern<M> {
         return new NodePath<>(segments.field(field, type, false));
     }
 
+    @Override
+    public NodePath<M> deep() {
+        return new NodePath<>(segments.deep());
+    }
+
     /**
      * Returns the key or the position of this child of a container, as plain text.
      *

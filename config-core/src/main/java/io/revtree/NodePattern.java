@@ -5,8 +5,9 @@ import io.revtree.internal.tree.pattern.PathPattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed pattern, which matches nodes of one type for {@link ConfigView#find(NodePattern)} and for watches. It begins with
- * {@link ContainerPath#each}; a {@link NodePath} is a pattern that matches one node. Immutable.
+ * A typed pattern, which selects nodes of one type for searches, watches, logs and histories. It begins with {@link ContainerPath#each}.
+ * A {@link NodePath} selects one node, and a {@link ContainerPath} its children. Each means the own fields of these nodes, and after
+ * {@link #deep} their descendants too. Immutable.
  *
  * <pre>{@code
  * static final NodePattern<Flow> FLOWS = SWITCHES.each().each("flows", Flow.class); // all flows of all switches
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the type of the nodes
  */
-public sealed class NodePattern<M extends Message> permits NodePath {
+public sealed class NodePattern<M extends Message> permits NodePath, ContainerPath {
 
     final TypedSegments<M> segments;
 
@@ -47,6 +48,16 @@ public sealed class NodePattern<M extends Message> permits NodePath {
     }
 
     /**
+     * Returns the same nodes with their descendants. Reads and changes then have each node with its children in one message, and a change below
+     * a node counts as a change of that node.
+     *
+     * @return the deep pattern
+     */
+    public NodePattern<M> deep() {
+        return new NodePattern<>(segments.deep());
+    }
+
+    /**
      * Returns the class of the nodes.
      *
      * @return the generated class, or {@code Message}
@@ -58,7 +69,9 @@ public sealed class NodePattern<M extends Message> permits NodePath {
     /** Compares the text. The paths that a tree returns spell their keys as {@link ContainerPath#child} does for a getter's result. */
     @Override
     public final boolean equals(@Nullable Object other) {
-        return other instanceof NodePattern<?> pattern && segments.path().equals(pattern.segments.path());
+        return other instanceof NodePattern<?> pattern
+                && segments.isDeep() == pattern.segments.isDeep()
+                && segments.path().equals(pattern.segments.path());
     }
 
     @Override
@@ -66,9 +79,9 @@ public sealed class NodePattern<M extends Message> permits NodePath {
         return segments.path().hashCode();
     }
 
-    /** Returns the text with encoded keys, for the methods that take a string. */
+    /** Returns the text with encoded keys, as the methods for strings take it. That of a deep one is a pattern that ends in {@code **}. */
     @Override
     public final String toString() {
-        return segments.path().toString();
+        return (segments.isDeep() ? segments.nodes().path().with(PathPattern.ANY) : segments.path()).toString();
     }
 }

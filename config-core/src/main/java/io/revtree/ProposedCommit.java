@@ -3,11 +3,13 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.RulesBySchema;
-import io.revtree.internal.tree.path.PathWarnings;
+import io.revtree.internal.commit.repository.ProgramClasses;
+import io.revtree.internal.tree.path.PathMistakes;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -68,7 +70,7 @@ public final class ProposedCommit {
      * @return the whole tree before the commit
      */
     public ConfigView before() {
-        return new State(candidate.before());
+        return view(candidate.before());
     }
 
     /**
@@ -77,7 +79,7 @@ public final class ProposedCommit {
      * @return the whole tree after the commit
      */
     public ConfigView after() {
-        return new State(candidate.after());
+        return view(candidate.after());
     }
 
     /**
@@ -98,12 +100,13 @@ public final class ProposedCommit {
      * @param pattern a path with wildcards, as for {@link ConfigView#find(String)}
      * @return the nodes with their own fields
      * @throws InvalidPathException if the pattern is malformed
+     * @throws NodeNotFoundException if the schema has nothing that matches, which refuses the commit
      */
     @SuppressWarnings(
             "MixedMutabilityReturnType") // runs within commits, where a wrapper would cost an allocation per call
     public List<FoundNode> changed(String pattern) {
         Tree after = candidate.after();
-        PathPattern wanted = PathWarnings.examined(after, PathPattern.parse(pattern));
+        PathPattern wanted = PathMistakes.checked(after, PathPattern.parse(pattern));
         if (isFirst()) {
             return after.find(wanted, null).toList();
         }
@@ -119,24 +122,37 @@ public final class ProposedCommit {
         return nodes;
     }
 
+    /**
+     * Returns the typed nodes that the commit adds or changes, as {@link #changed(String)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the nodes. After {@link NodePattern#deep deep()}, any change below one counts, and its message has the descendants
+     * @return the path and the message of each node
+     */
+    public <M extends Message> List<Map.Entry<NodePath<M>, M>> changed(NodePattern<M> nodes) {
+        TreeView after = view(candidate.after());
+        CheckedPath<M> pattern = CheckedPath.of(after, nodes.segments.nodes());
+        if (pattern.isDeep() && !isFirst()) {
+            return diff().changes(nodes).stream()
+                    .flatMap(change -> change.after().map(node -> Map.entry(change.path(), node)).stream())
+                    .toList();
+        }
+        return isFirst()
+                ? after.find(nodes).toList()
+                : changed(pattern.toString()).stream()
+                        .map(node -> Map.entry(
+                                pattern.pathOf(ConfigPath.parse(node.path())),
+                                nodes.type().cast(node.message())))
+                        .toList();
+    }
+
     /** Returns the branch, the author and the message, for logs. */
     @Override
     public String toString() {
         return "commit to " + branch() + " by " + author() + ": " + message();
     }
 
-    /** View of a tree that may not be in the store. */
-    private static final class State extends AbstractConfigView {
-
-        private final Tree tree;
-
-        State(Tree tree) {
-            this.tree = tree;
-        }
-
-        @Override
-        Tree tree() {
-            return tree;
-        }
+    private TreeView view(Tree state) {
+        return new TreeView(state, candidate.schemaAfter(), rules, stored, ProgramClasses.SAME);
     }
 }

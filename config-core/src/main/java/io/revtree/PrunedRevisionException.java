@@ -11,7 +11,7 @@ public final class PrunedRevisionException extends RevisionNotFoundException {
      * @param problem what was pruned, and what still exists
      */
     public PrunedRevisionException(String problem) {
-        super(problem);
+        super(FaultKind.GONE, problem);
     }
 
     /**
@@ -21,7 +21,7 @@ public final class PrunedRevisionException extends RevisionNotFoundException {
      * @param cause the missing object that was found
      */
     public PrunedRevisionException(String problem, Throwable cause) {
-        super(problem);
+        super(FaultKind.GONE, problem);
         initCause(cause);
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;

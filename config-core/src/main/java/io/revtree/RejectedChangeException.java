@@ -12,7 +12,7 @@ public final class RejectedChangeException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public RejectedChangeException(String path, String problem) {
-        super(path, problem);
+        super(FaultKind.REFUSED, path, problem);
     }
 
     /**
@@ -23,6 +23,6 @@ public final class RejectedChangeException extends ConfigException {
      * @param cause the exception that led to this one
      */
     public RejectedChangeException(String path, String problem, Throwable cause) {
-        super(path, problem, cause);
+        super(FaultKind.REFUSED, path, problem, cause);
     }
 }

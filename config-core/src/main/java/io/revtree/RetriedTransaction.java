@@ -1,13 +1,10 @@
 package io.revtree;
 
-import io.revtree.internal.check.hooks.Worktree;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
-import io.revtree.internal.commit.branch.RunningFunction;
 import io.revtree.internal.commit.branch.TransactionTurn;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.write.LostUpdateCheck;
-import io.revtree.internal.commit.write.OutdatedReadWarning;
+import io.revtree.internal.tree.diff.ReadSet.Isolation;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import java.util.Objects;
@@ -15,8 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs edits in a transaction, and again on the newest state while others conflict: first in a race with them, and then in a
@@ -24,32 +19,25 @@ import org.slf4j.LoggerFactory;
  */
 final class RetriedTransaction {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigTransaction.class);
     private static final int TRIES_MAX = 40;
     private static final int RACES_BEFORE_TURN = 2;
 
     private final Repository repository;
     private final Branch branch;
     private final CommitOptions options;
-    private final @Nullable OutdatedReadWarning warning;
+    private final boolean isSerializable;
 
-    RetriedTransaction(
-            Repository repository, Branch branch, CommitOptions options, @Nullable OutdatedReadWarning warning) {
-        this.warning = warning;
+    /** @param isSerializable whether transactions depend on their reads even if the options do not ask for it */
+    RetriedTransaction(Repository repository, Branch branch, CommitOptions options, boolean isSerializable) {
         this.repository = repository;
         this.branch = branch;
         this.options = options;
+        this.isSerializable = isSerializable;
     }
 
-    /** Runs and commits edits as {@link ConfigBranch#transact} describes. */
-    <R> R run(Function<ConfigTransaction, R> edits) {
-        Worktree joined = branch.hooks().currentWorktree();
-        // Edits that expect a change or have a deadline need a commit of their own, which a before hook is refused.
-        if (joined == null || options.needsOwnCommit()) {
-            return retry(this::newest, edits);
-        }
-        repository.checks().refuseInCheck();
-        return ConfigTransaction.within(joined, repository, branch, options.isStrict(), edits);
+    /** Runs and commits edits as {@link ConfigBranch#commit} describes. */
+    <R> CommitResult<R> commit(Function<ConfigTransaction, R> edits) {
+        return retry(this::newest, edits);
     }
 
     /** Returns edits as {@link ConfigBranch#prepare} describes. */
@@ -59,16 +47,19 @@ final class RetriedTransaction {
 
     /** Returns the same for a server, which has just read the head, and whose requests state their conditions themselves. */
     PreparedCommit prepareRefreshed(Consumer<ConfigTransaction> edits) {
-        return new RetriedTransaction(repository, branch, options, null).prepare(branch::head, edits);
+        return new RetriedTransaction(repository, branch, options, false).prepare(branch::head, edits);
     }
 
     private PreparedCommit prepare(Supplier<BranchHead> first, Consumer<ConfigTransaction> edits) {
         return new PreparedCommit() {
             @Override
             public ConfigPreview preview() {
-                try (ConfigTransaction transaction = begin(ConfigPath.ROOT).forPreview()) {
-                    edits.accept(transaction);
-                    return transaction.ended() ? prepare(nothing -> {}).preview() : transaction.preview();
+                try (ConfigTransaction transaction = beginFunction(newest()).forPreview()) {
+                    return transaction
+                                    .run(ConfigTransaction.returningItself(edits))
+                                    .ended()
+                            ? prepare(nothing -> {}).preview()
+                            : transaction.preview();
                 }
             }
 
@@ -76,7 +67,7 @@ final class RetriedTransaction {
             public CommitOutcome submit() {
                 return retry(first, transaction -> {
                             edits.accept(transaction);
-                            transaction.repeatOnConflict(edits, options);
+                            transaction.repeatOnConflict(edits);
                             return transaction;
                         })
                         .outcome();
@@ -86,16 +77,19 @@ final class RetriedTransaction {
 
     /** Begins a transaction on the newest state in the store, with paths that are relative to a node. */
     ConfigTransaction begin(ConfigPath place) {
-        return begin(newest(), place);
+        return begin(newest(), place, Isolation.READS);
     }
 
-    private <R> R retry(Supplier<BranchHead> first, Function<ConfigTransaction, R> edits) {
-        long began = SystemCalls.nanoTime();
-        long limit = repository.settings().commitTimeout().toNanos();
+    private <R> CommitResult<R> retry(Supplier<BranchHead> first, Function<ConfigTransaction, R> edits) {
+        long deadline = repository.commitDeadline();
+        return repository.until(deadline, () -> retry(deadline, first, edits));
+    }
+
+    private <R> CommitResult<R> retry(long deadline, Supplier<BranchHead> first, Function<ConfigTransaction, R> edits) {
         Try<R> last = null;
         int races = 0;
         long functionNanos = 0;
-        for (int tries = 0; tries < TRIES_MAX && (last == null || SystemCalls.nanoTime() - began < limit); tries++) {
+        for (int tries = 0; tries < TRIES_MAX && (last == null || SystemCalls.nanoTime() - deadline < 0); tries++) {
             try (TransactionTurn turn =
                     last == null || races < RACES_BEFORE_TURN ? null : branch.awaitTurn(last.id, functionNanos)) {
                 if (last != null && turn == null) {
@@ -124,7 +118,7 @@ final class RetriedTransaction {
         final TransactionId id;
 
         @SuppressWarnings("NullAway.Init") // set unless the try is lost
-        R result;
+        CommitResult<R> result;
 
         /** The reason for another try; null if there is a result. */
         @Nullable
@@ -133,15 +127,11 @@ final class RetriedTransaction {
         long functionNanos;
 
         Try(BranchHead base, Function<ConfigTransaction, R> edits) {
-            ConfigTransaction transaction = begin(base, ConfigPath.ROOT);
+            ConfigTransaction transaction = beginFunction(base);
             id = transaction.id();
             try (transaction) {
-                call(edits, transaction);
-                if (!transaction.ended()) {
-                    transaction.commit();
-                } else if (transaction.hasDroppedEdits()) {
-                    reportDroppedEdits();
-                }
+                R value = call(edits, transaction);
+                result = new CommitResult<>(value, transaction.ended() ? transaction.outcome() : transaction.submit());
             } catch (PrunedRevisionException e) {
                 if (newest() == base) {
                     throw e; // another revision than the base was pruned
@@ -155,36 +145,41 @@ final class RetriedTransaction {
             }
         }
 
-        private void call(Function<ConfigTransaction, R> edits, ConfigTransaction transaction) {
+        private R call(Function<ConfigTransaction, R> edits, ConfigTransaction transaction) {
             long began = SystemCalls.nanoTime();
-            try (RunningFunction function = RunningFunction.begin(branch, transaction.worktree())) {
-                result = edits.apply(transaction.ofFunction(new LostUpdateCheck(function, warning)));
+            try {
+                return transaction.run(edits);
             } finally {
                 functionNanos = SystemCalls.nanoTime() - began;
             }
         }
     }
 
-    /** Programs of earlier releases may close a transaction to cancel it, so only a serializable one is refused. */
-    private void reportDroppedEdits() {
-        String problem =
-                "the function has closed its transaction, so its edits are not committed; remove the try (tx), or call cancel() if"
-                        + " that is meant";
-        if (options.isSerializable()) {
-            throw new ClosedTransactionException(problem);
-        }
-        LOG.warn(problem);
+    private ConfigTransaction beginFunction(BranchHead base) {
+        return begin(base, ConfigPath.ROOT, Isolation.SERIALIZABLE);
     }
 
-    private ConfigTransaction begin(BranchHead base, ConfigPath place) {
+    /** @param isolation holds unless the root has switched it off */
+    private ConfigTransaction begin(BranchHead base, ConfigPath place, Isolation isolation) {
+        checkMayBegin();
+        return new ConfigTransaction(
+                repository,
+                branch,
+                ConfigTransaction.Base.of(base),
+                place,
+                options,
+                isSerializable ? isolation : Isolation.MERGING);
+    }
+
+    /** Throws if the root is closed, or this thread is within another commit of the branch. */
+    void checkMayBegin() {
         repository.checkOpen();
         branch.hooks().refuseInBeforeHook();
-        return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), place, options);
+        branch.hooks().functions().refuse("a transaction with its own commit");
     }
 
     private BranchHead newest() {
-        repository.checkOpen();
-        branch.hooks().refuseInBeforeHook();
+        checkMayBegin();
         return branch.refreshForWrite();
     }
 }

@@ -11,6 +11,10 @@ public class RevisionNotFoundException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public RevisionNotFoundException(String problem) {
-        super(null, problem);
+        super(FaultKind.NOT_FOUND, null, problem);
+    }
+
+    RevisionNotFoundException(FaultKind kind, String problem) {
+        super(kind, null, problem);
     }
 }

@@ -2,6 +2,7 @@ package io.revtree;
 
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.internal.history.watch.BranchWatchers;
 import java.time.Duration;
 
@@ -32,7 +33,7 @@ final class RootBranches {
         return new ConfigBranch(parts, branches.openToMergeInto(name), options);
     }
 
-    ConfigBranch create(String name, String revision) {
+    ConfigBranch create(String name, CharSequence revision) {
         return new ConfigBranch(parts, branches.create(name, repository.find(revision)));
     }
 

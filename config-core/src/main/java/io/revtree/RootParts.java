@@ -3,8 +3,6 @@ package io.revtree;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.TreeSettings;
-import io.revtree.internal.commit.write.OutdatedReadWarning;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
@@ -24,8 +22,6 @@ record RootParts(
         HistoryIndex index,
         Branches branches,
         BranchWatchers watches,
-        StaleReadWarning staleReads,
-        OutdatedReadWarning outdatedReads,
         ProposalRecords proposals,
         Ledgers ledgers,
         StoredFolders folders,
@@ -48,18 +44,7 @@ record RootParts(
         Deadlines deadlines = new Deadlines(repository, index, branches, ledgers, List.copyOf(workflows));
         workflows.add(deadlines);
         branches.guardWrites(List.copyOf(workflows));
-        return new RootParts(
-                repository,
-                index,
-                branches,
-                watches,
-                new StaleReadWarning(watches),
-                new OutdatedReadWarning(repository.settings().serializable() == TreeSettings.Choice.UNSET),
-                proposals,
-                ledgers,
-                folders,
-                deadlines,
-                workflows);
+        return new RootParts(repository, index, branches, watches, proposals, ledgers, folders, deadlines, workflows);
     }
 
     void schemaChanged(String branch) {

@@ -32,7 +32,7 @@ public final class RuleViolationException extends ConfigException {
      * @param remedy the end of the message; empty for none
      */
     public RuleViolationException(List<Violation> violations, long count, String remedy) {
-        super(null, describe(violations, count) + (remedy.isEmpty() ? "" : "; " + remedy));
+        super(FaultKind.REFUSED, null, describe(violations, count) + (remedy.isEmpty() ? "" : "; " + remedy));
         this.remedy = remedy;
         this.violations = List.copyOf(violations);
         this.count = count;

@@ -1,5 +1,7 @@
 package io.revtree;
 
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.Collected;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -97,8 +99,8 @@ public final class ScheduledPruning implements AutoCloseable {
                 prune(retention.get());
             }
             step = "collect garbage";
-            Collected collected =
-                    root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(OBJECTS_PER_SECOND_MAX));
+            Collected collected = Maintenance.collectGarbage(
+                    root, CollectOptions.standard().withObjectsPerSecondMax(OBJECTS_PER_SECOND_MAX));
             LOG.info("collected garbage: deleted {} objects, kept {}", collected.dead(), collected.live());
         } catch (Throwable e) { // whatever fails, even for lack of memory, the next time must come
             if (!thread.isShutdown()) {

@@ -8,13 +8,10 @@ import com.google.protobuf.Message;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SchemaCompatibility;
-import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.SensitiveFields;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.proto.value.ChangedLeaf;
-import io.revtree.internal.proto.value.LeafDiff;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.proto.wire.FieldRole;
@@ -33,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A schema comes from annotations in the protos ({@code revtree/options.proto}, {@code revtree/merge.proto},
  * {@code revtree/rules.proto}, or options with the same numbers and shapes), from code with a {@link Builder}, or from both.
  *
- * <p>{@link InvalidSchemaException} lists all faults when the schema is built. A key must be a field of the child, and
+ * <p>{@link ConfigException} lists all faults when the schema is built. A key must be a field of the child, and
  * not a float, bytes, message, repeated or real-time field. A child must be a message, not a group, and not in a oneof
  * or a map.
  */
@@ -61,7 +58,7 @@ public final class Schema {
      *
      * @param root the type of the tree's root
      * @return the schema
-     * @throws InvalidSchemaException if the annotations are wrong
+     * @throws ConfigException if the annotations are wrong
      */
     public static Schema of(Descriptor root) {
         return builder(root).build();
@@ -73,7 +70,7 @@ public final class Schema {
      *
      * @param prototype any message of the root's class
      * @return the schema
-     * @throws InvalidSchemaException if the annotations are wrong
+     * @throws ConfigException if the annotations are wrong
      */
     public static Schema of(Message prototype) {
         return builder(prototype).build();
@@ -85,7 +82,7 @@ public final class Schema {
      * @param files as {@code protoc --include_imports --descriptor_set_out} writes them
      * @param root the full name of the root's message type
      * @return the schema
-     * @throws InvalidSchemaException if the annotations are wrong
+     * @throws ConfigException if the annotations are wrong
      */
     public static Schema of(FileDescriptorSet files, String root) {
         return builder(files, root).build();
@@ -186,18 +183,6 @@ public final class Schema {
     }
 
     /**
-     * Returns the smallest differences within a changed node, or within a container without keys. The cost follows the size of the node.
-     *
-     * @param change a change of a tree with this schema
-     * @return the differences in the order of the node's JSON; none if the node was added or removed
-     */
-    public List<LeafChange> leaves(ConfigChange change) {
-        return LeafDiff.of(ValueTypes.of(tree), change).stream()
-                .map(ChangedLeaf::toPublic)
-                .toList();
-    }
-
-    /**
      * Returns the types of the nodes that a pattern can match.
      *
      * @param pattern a path with wildcards, as for {@link ConfigSnapshot#find(String)}
@@ -293,16 +278,6 @@ public final class Schema {
      */
     public Map<String, String> plainSensitiveFields() {
         return Collections.unmodifiableMap(SensitiveFields.plainIn(tree));
-    }
-
-    /**
-     * Returns how the secrets of another stored version differ.
-     *
-     * @param newer the schema of another commit, or a result of {@link #upgradedTo}
-     * @return the differences
-     */
-    public SecretChanges secretChangesTo(Schema newer) {
-        return SecretComparison.changes(tree, newer.tree);
     }
 
     /**
@@ -680,7 +655,7 @@ public final class Schema {
          * Compiles the schema.
          *
          * @return the schema
-         * @throws InvalidSchemaException if it has faults, with a list of all
+         * @throws ConfigException if it has faults, with a list of all
          */
         public Schema build() {
             return Schema.of(

@@ -14,6 +14,6 @@ public final class SchemaMismatchException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public SchemaMismatchException(String problem) {
-        super(null, problem);
+        super(FaultKind.INVALID, null, problem);
     }
 }

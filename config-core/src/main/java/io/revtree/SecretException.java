@@ -17,6 +17,6 @@ public final class SecretException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public SecretException(@Nullable String path, String problem) {
-        super(path, problem);
+        super(FaultKind.INVALID, path, problem);
     }
 }

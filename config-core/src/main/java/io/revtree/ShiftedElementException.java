@@ -32,7 +32,7 @@ public final class ShiftedElementException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public ShiftedElementException(String path, String container, String problem) {
-        super(path, problem);
+        super(FaultKind.CONFLICT, path, problem);
         this.container = container;
     }
 

@@ -2,6 +2,11 @@ package io.revtree;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.revtree.internal.check.hooks.Worktree;
+import io.revtree.internal.check.rules.UniqueValue;
+import io.revtree.internal.check.secrets.EditSealer;
+import io.revtree.internal.check.secrets.Revealer;
+import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
@@ -10,8 +15,8 @@ import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.path.KeepingPut;
 import io.revtree.internal.tree.path.PartialEdit;
-import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Tree;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,7 +64,7 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
                     path.toString(),
                     "the function passed to edit has itself changed this node, and its result would overwrite that change; make the other edit first");
         }
-        make(new EditDescription("update", path), tree -> tree.update(path, changed, strictly));
+        attempt(new EditDescription("update", path), tree -> tree.update(path, changed, strictly));
         return changed;
     }
 
@@ -75,6 +80,50 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     final void noteReplacement(ConfigPath path) {
         noteEdit(new TrackedRead.Content(path.toString(), -1));
         noteEdit(new TrackedRead.Presence(path.above().toString()));
+    }
+
+    /** Makes an edit. A caller that catches its refusal has learned whether a node exists, which then counts as a read. */
+    private void attempt(EditDescription description, UnaryOperator<Tree> edit) {
+        try {
+            make(description, edit);
+        } catch (DuplicateKeyException | NodeNotFoundException e) {
+            ReadSet reads = reads();
+            String path = e.path();
+            if (reads != null && path != null) {
+                reads.add(new TrackedRead.Presence(path));
+            }
+            throw e;
+        }
+    }
+
+    /** Returns a node with plain secrets. */
+    abstract Message revealed(String path, int depth);
+
+    /** Returns a node of this editor's tree with the plain values of the secrets that a worktree seals. */
+    final Message revealed(Worktree worktree, Repository repository, String path, int depth) {
+        noteContent(path, depth);
+        return reading(() -> {
+            Tree tree = tree();
+            ReadHooks revealer = worktree.filter() instanceof EditSealer sealer
+                    ? Revealer.withKey(
+                            sealer.secrets(),
+                            tree.context().rootType(),
+                            repository.settings().keyring(),
+                            Revealer.REFUSAL)
+                    : null;
+            return tree.read(absolute(path), depth, revealer);
+        });
+    }
+
+    @Override
+    public <M extends Message> M reveal(String path, Class<M> type) {
+        return cast(path, revealed(path, 0), type);
+    }
+
+    @Override
+    public <M extends Message> M reveal(NodePath<M> node) {
+        String path = CheckedPath.text(this, node.segments);
+        return cast(path, revealed(path, node.segments.depth()), node.type());
     }
 
     @Override
@@ -106,50 +155,50 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     public void update(String path, Message message) {
         ConfigPath place = absolute(path);
         noteEdit(new TrackedRead.Content(place.toString(), 0));
-        make(new EditDescription("update", place), tree -> tree.update(place, message, strict));
+        attempt(new EditDescription("update", place), tree -> tree.update(place, message, strict));
     }
 
     @Override
     public void update(String path, Message message, FieldMask mask) {
         ConfigPath place = absolute(path);
+        if (mask.getPathsCount() == 0) {
+            throw new InvalidPathException(
+                    place.toString(),
+                    "the field mask is empty; name the fields to replace, or leave the mask out to replace all");
+        }
         mask.getPathsList().forEach(field -> noteEdit(new TrackedRead.Field(place.toString(), field)));
-        make(new EditDescription("update", place), tree -> tree.update(place, message, mask, strict));
+        attempt(new EditDescription("update", place), tree -> tree.update(place, message, mask, strict));
     }
 
     @Override
     public void add(String container, Message message) {
         ConfigPath place = absolute(container);
         noteEdit(new TrackedRead.Presence(place.toString())); // the merge notices if others add the same key
-        try {
-            make(new EditDescription("add to", place), tree -> tree.add(place, message));
-        } catch (DuplicateKeyException e) {
-            noteEdit(new TrackedRead.Keys(place.toString()));
-            throw e;
-        }
+        attempt(new EditDescription("add to", place), tree -> tree.add(place, message));
     }
 
     @Override
     public void put(String path, Message message) {
         ConfigPath place = absolute(path);
-        put(place, tree -> PathWarnings.put(tree, place, message, strict));
+        put(place, tree -> KeepingPut.apply(tree, place, message, strict));
     }
 
     @Override
-    public <M extends Message> void replaceSubtree(NodePath<M> node, M message) {
-        ConfigPath place = absolute(CheckedPath.text(this, node.segments));
+    public void replaceSubtree(String path, Message message) {
+        ConfigPath place = absolute(path);
         put(place, tree -> tree.put(place, message, strict));
     }
 
     private void put(ConfigPath place, UnaryOperator<Tree> edit) {
         noteReplacement(place);
-        make(new EditDescription("put", place), PartialEdit.of(visible(), place, edit));
+        attempt(new EditDescription("put", place), PartialEdit.of(visible(), place, edit));
     }
 
     @Override
     public void remove(String path) {
         ConfigPath place = absolute(path);
         noteEdit(new TrackedRead.Content(place.toString(), -1));
-        make(new EditDescription("remove", place), PartialEdit.of(visible(), place, tree -> tree.remove(place)));
+        attempt(new EditDescription("remove", place), PartialEdit.of(visible(), place, tree -> tree.remove(place)));
     }
 
     @Override
@@ -195,9 +244,14 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
         }
 
         @Override
+        Message revealed(String path, int depth) {
+            return editor.revealed(path, depth);
+        }
+
+        @Override
         @Nullable
-        ReadSet readsOfThread() {
-            return editor.readsOfThread();
+        ConfigPath lookUp(Tree tree, UniqueValue wanted) {
+            return editor.lookUp(tree, wanted);
         }
 
         @Override

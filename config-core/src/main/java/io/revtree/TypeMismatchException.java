@@ -12,6 +12,6 @@ public final class TypeMismatchException extends ConfigException {
      * @param problem what was wrong, and what would be right
      */
     public TypeMismatchException(String path, String problem) {
-        super(path, problem);
+        super(FaultKind.INVALID, path, problem);
     }
 }

@@ -18,6 +18,7 @@ public final class UnexpectedChangeException extends ConfigException {
      */
     public UnexpectedChangeException(ChangeId expected, ConfigPreview now) {
         super(
+                FaultKind.CONFLICT,
                 null,
                 "the commit would not make the expected change " + expected + ", but "
                         + (now.changeId() == null ? "another one" : now.changeId())

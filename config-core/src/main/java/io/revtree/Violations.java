@@ -28,4 +28,16 @@ public interface Violations {
     default void add(String path, String field, String rule, String message) {
         add(new Violation(path, field, rule, message));
     }
+
+    /**
+     * Reports a violation at a typed path, as {@link #add(String, String, String, String)} does.
+     *
+     * @param node the path of the node
+     * @param field the field; empty for the whole node
+     * @param rule the name of the rule
+     * @param message what is wrong
+     */
+    default void add(NodePath<?> node, String field, String rule, String message) {
+        add(node.segments.path().toString(), field, rule, message);
+    }
 }

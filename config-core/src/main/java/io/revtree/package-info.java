@@ -4,7 +4,7 @@
  * <pre>{@code
  * static final ContainerPath<Switch> SWITCHES = ContainerPath.of("/switches", Switch.class);
  *
- * ConfigRoot root = ConfigRoot.builder(store).follow(true).serializable(true).open(Network.getDefaultInstance());
+ * ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance());
  * root.add(SWITCHES, Switch.newBuilder().setName("sw-1").build());
  * root.edit(SWITCHES.child("sw-1"), sw -> sw.toBuilder().setMtu(9000).build());
  * root.watch(SWITCHES.each(), event -> event.changes().forEach(change -> push(change.path(), change.after())));
@@ -21,7 +21,7 @@
  *   <li><b>Read:</b> {@link io.revtree.ConfigView} has all reads. A {@link io.revtree.ConfigSnapshot} is the tree at one
  *       {@link io.revtree.Commit}.
  *   <li><b>Write:</b> {@link io.revtree.ConfigEditor} has all edits. The {@link io.revtree.ConfigTransaction} of
- *       {@link io.revtree.ConfigBranch#transact} makes one commit of several.
+ *       {@link io.revtree.ConfigBranch#transact} makes one commit of several. {@link io.revtree.ConfigBranch#commit} also returns that commit.
  *   <li><b>Watch:</b> a listener gets a {@link io.revtree.TypedEvent} for each commit, until its {@link io.revtree.Registration} is
  *       closed.
  * </ul>
@@ -39,11 +39,12 @@
  *
  * <h2>Maintenance</h2>
  *
- * <p>The command line does these tasks too, so few programs call them. {@link io.revtree.ConfigRoot} lists their methods.
+ * <p>The command line does these tasks too, so few programs call them. {@link io.revtree.ConfigRoot} prunes, collects, verifies and copies;
+ * {@link io.revtree.Maintenance} has previews, progress reports and the rarer tasks.
  *
  * <ul>
  *   <li><b>Pruning and garbage collection:</b> {@link io.revtree.Retention}, {@link io.revtree.ScheduledPruning},
- *       {@link io.revtree.CollectOptions}.
+ *       {@link io.revtree.Maintenance.CollectOptions}.
  *   <li><b>Verification and repair:</b> {@link io.revtree.Verification}.
  *   <li><b>Monitoring:</b> {@link io.revtree.ConfigObserver}, {@link io.revtree.RootStatistics}.
  * </ul>
@@ -54,25 +55,16 @@
  * {@link io.revtree.FaultKind} classifies them. A caller can handle them as follows:
  *
  * <ul>
- *   <li><b>Correct the request:</b> {@link io.revtree.InvalidPathException}, {@link io.revtree.InvalidNameException},
- *       {@link io.revtree.InvalidSchemaException}, {@link io.revtree.NodeNotFoundException},
- *       {@link io.revtree.NotAContainerException}, {@link io.revtree.TypeMismatchException},
- *       {@link io.revtree.DuplicateKeyException}, {@link io.revtree.KeyChangeException},
- *       {@link io.revtree.ReadOnlyFieldException}, {@link io.revtree.LimitExceededException},
- *       {@link io.revtree.RevisionNotFoundException}, {@link io.revtree.PrunedRevisionException},
- *       {@link io.revtree.ClosedTransactionException}, {@link io.revtree.ExclusiveProxyException},
- *       {@link io.revtree.RuleViolationException}.
+ *   <li><b>Correct the request:</b> {@link io.revtree.InvalidPathException}, {@link io.revtree.NodeNotFoundException},
+ *       {@link io.revtree.TypeMismatchException}, {@link io.revtree.DuplicateKeyException}, {@link io.revtree.RuleViolationException},
+ *       {@link io.revtree.RevisionNotFoundException}, {@link io.revtree.PrunedRevisionException}, {@link io.revtree.ExclusiveProxyException}.
  *   <li><b>Read the newest state and decide again:</b> {@link io.revtree.MergeConflictException},
- *       {@link io.revtree.RejectedChangeException}, {@link io.revtree.NoCommonAncestorException},
- *       {@link io.revtree.ShiftedElementException}, {@link io.revtree.UnexpectedChangeException}.
+ *       {@link io.revtree.RejectedChangeException}, {@link io.revtree.ShiftedElementException}, {@link io.revtree.UnexpectedChangeException}.
  *   <li><b>Try again:</b> {@link io.revtree.ContentionException}, {@link io.revtree.CommitWithdrawnException},
- *       {@link io.revtree.CollectionInterruptedException}, {@link io.revtree.store.StoreUnavailableException}.
- *   <li><b>Find out what happened:</b> {@link io.revtree.UnknownCommitException}; ask
- *       {@link io.revtree.ConfigRoot#landed}.
- *   <li><b>Open another store, or use another release:</b> {@link io.revtree.NoTreeException},
- *       {@link io.revtree.TreeExistsException}, {@link io.revtree.SchemaMismatchException},
- *       {@link io.revtree.UnreadableTreeException}.
- *   <li><b>Repair the store:</b> {@link io.revtree.CorruptObjectException}; run {@link io.revtree.ConfigRoot#verify}.
+ *       {@link io.revtree.store.StoreUnavailableException}.
+ *   <li><b>Find out what happened:</b> {@link io.revtree.UnknownCommitException}; ask {@link io.revtree.ConfigRoot#landed}.
+ *   <li><b>Open another store, or use another release:</b> {@link io.revtree.NoTreeException}, {@link io.revtree.SchemaMismatchException}.
+ *   <li><b>Report it:</b> any other {@link io.revtree.ConfigException}, whose message names the place and the remedy.
  * </ul>
  *
  * <p>No class of this package, or of the packages below it, names an engine.

@@ -69,7 +69,7 @@ class BeforeHooksTest extends HookedRoots {
                 r -> set(r.proxy("/"), "3", "version", "2"),
                 r -> r.proxy("/adapters/3").update("/", Sample.adapter("3", "2")),
                 r -> r.strict().update("/adapters/3", Sample.adapter("3", "2")),
-                r -> r.put(
+                r -> r.replaceSubtree(
                         "/",
                         Voltha.newBuilder()
                                 .addAdapters(Adapter.newBuilder().setId("3"))
@@ -209,7 +209,7 @@ class BeforeHooksTest extends HookedRoots {
                     .hasMessageContaining("not both");
             assertThat(root.refresh().commit()).isEqualTo(other.head().commit());
             assertThat(version(root, "1")).isEmpty();
-            assertThatThrownBy(tx::commit).isInstanceOf(ClosedTransactionException.class);
+            assertThatThrownBy(tx::commit).isInstanceOf(ConfigException.class);
             assertThat(calls).containsExactly("UPDATE vendor mine", "UPDATE theirs mine");
         }
 
@@ -329,7 +329,7 @@ class BeforeHooksTest extends HookedRoots {
             before("/adapters/3", ChangeKind.UPDATE, change -> calls.add(describe(change)));
             before("/adapters/2", ChangeKind.UPDATE, change -> calls.add("2"));
             beforeNextCommit(() -> set(other, "3", "version", "theirs"));
-            root.put(
+            root.replaceSubtree(
                     "/",
                     Sample.base().toBuilder()
                             .setAdapters(2, Sample.adapter("2", "2"))

@@ -2,6 +2,7 @@ package io.revtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import io.revtree.store.KvStore;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

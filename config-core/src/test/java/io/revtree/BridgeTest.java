@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Other modules reach the internals of a tree through {@code internal.bridge} alone. */
+/** Other modules reach the internals of a tree through {@code internal.bridge} alone. They share the exceptions of {@code internal.fault}. */
 class BridgeTest {
 
     /** The JSON codec, nested values, the header of agents and utilities. They lead to no tree. */
@@ -41,6 +41,8 @@ class BridgeTest {
             "PagedList",
             "WorkMemory",
             "Retries",
+            "SealedText",
+            "SecretChanges",
             "SecretProgress",
             "SystemCalls");
 
@@ -76,7 +78,7 @@ class BridgeTest {
                     "ProposedCommits"));
 
     private static final String INTERNAL =
-            "io\\.revtree\\.(?:internal(?!\\.bridge)|apply|deadline|index|ledger|proposal|refs)[a-z0-9.]*\\.([A-Z]\\w*)";
+            "io\\.revtree\\.(?:internal(?!\\.bridge|\\.fault)|apply|deadline|index|ledger|proposal|refs)[a-z0-9.]*\\.([A-Z]\\w*)";
 
     private static final List<MainSource> SOURCES = MainSource.all();
 

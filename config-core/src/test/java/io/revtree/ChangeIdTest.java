@@ -105,7 +105,8 @@ class ChangeIdTest extends CheckedRoots {
                             id(root, tx -> set(tx.author("anna").message("why"), "1", "2.0")),
                             id(root.previewMerge("next")),
                             id(open(NO_BAD_VERSION).previewMerge("next")),
-                            id(dynamic.previewCherryPick("next"))))
+                            id(dynamic.prepareCherryPick("next", conflict -> MergeChoice.LEAVE)
+                                    .preview())))
                     .containsOnly(id);
         }
     }

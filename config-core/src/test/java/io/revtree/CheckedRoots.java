@@ -22,7 +22,7 @@ abstract class CheckedRoots {
     final FaultyStore store = FaultyStore.over(Sample.store(), 1);
 
     /** The process that created the tree, without checks. */
-    final ConfigRoot other = ConfigRoot.create(store, Sample.base());
+    final ConfigRoot other = ConfigRoot.builder(store).follow(false).create(Sample.base());
 
     private final List<ConfigRoot> opened = new ArrayList<>(List.of(other));
 
@@ -37,7 +37,7 @@ abstract class CheckedRoots {
     }
 
     ConfigRoot open(CommitCheck... checks) {
-        return open(ConfigRoot.builder(store), checks);
+        return open(ConfigRoot.builder(store).follow(false), checks);
     }
 
     ConfigRoot open(ConfigRoot.Builder builder, CommitCheck... checks) {

@@ -90,10 +90,13 @@ class ChecksTest extends CheckedRoots {
             assertThat(List.of(
                             tx.preview(),
                             root.prepare(edits -> set(edits, "3", "bad")).preview(),
-                            root.previewRevert("main"),
-                            root.previewCherryPick("ahead"),
+                            root.prepareRevert("main", conflict -> MergeChoice.LEAVE)
+                                    .preview(),
+                            root.prepareCherryPick("ahead", conflict -> MergeChoice.LEAVE)
+                                    .preview(),
                             root.previewMerge("ahead"),
-                            root.previewMerge("aside", conflict -> MergeChoice.THEIRS)))
+                            root.prepareMerge("aside", conflict -> MergeChoice.THEIRS)
+                                    .preview()))
                     .allSatisfy(preview -> {
                         assertThat(preview.violations()).containsExactly(badVersion("/adapters/3"));
                         assertThat(preview.violationCount()).isOne();

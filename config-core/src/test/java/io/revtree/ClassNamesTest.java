@@ -17,10 +17,10 @@ class ClassNamesTest {
     private static final List<MainSource> SOURCES = MainSource.all();
 
     @Test
-    void onlyAReleasedNameExistsTwice() {
+    void noNameExistsTwice() {
         Set<String> seen = new HashSet<>();
         assertThat(SOURCES.stream().map(MainSource::name).filter(name -> !seen.add(name)))
-                .containsExactly("Registration");
+                .isEmpty();
     }
 
     @Test

@@ -4,9 +4,15 @@ import static io.revtree.Sample.large;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.CollectProgress;
+import io.revtree.Maintenance.Collected;
+import io.revtree.Maintenance.PruneProgress;
 import io.revtree.internal.commit.refs.ExpiringRef;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.TagRef;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
@@ -244,12 +250,12 @@ class CollectingTest {
             default -> leave(ExpiringRef.name(Long.MAX_VALUE), new ExpiringRef(List.of(id), true, false, "").value());
         }
         commits(2);
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
         root.prune(Retention.lastCommits(2));
         root.prune(LATEST);
         assertThat(root.log()).hasSize(1);
         root.collectGarbage();
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
         assertThatThrownBy(() -> root.tag("mine", old.id().toString())).isInstanceOf(PrunedRevisionException.class);
     }
 
@@ -330,7 +336,7 @@ class CollectingTest {
         assertThat(left).hasNegativeValue();
         try (ConfigRoot reader = ConfigRoot.builder(store).cacheBytes(0).load(Voltha.getDefaultInstance())) {
             assertThat(reader.at(kept).getDeep("/")).isNotNull();
-            assertThat(reader.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(reader).faults()).isEmpty();
         }
     }
 
@@ -398,7 +404,7 @@ class CollectingTest {
         root.tag("gone", "side");
         root.deleteTag("gone");
         try (KvStore target = Sample.store()) {
-            ConfigRoot.copy(store, target);
+            Maintenance.copy(store, target, progress -> {});
             try (ConfigRoot copy = ConfigRoot.load(target, Voltha.getDefaultInstance())) {
                 assertThat(copy.log().toList()).isEqualTo(root.log().toList());
                 assertThat(copy.branches()).isEqualTo(root.branches());
@@ -450,12 +456,12 @@ class CollectingTest {
     void aPruneReturnsTheNumberOfCommitsItRead() {
         commits(2_100);
         List<PruneProgress> told = new ArrayList<>();
-        Pruned preview = root.previewPrune(Retention.lastCommits(50), told::add);
+        Pruned preview = Maintenance.previewPrune(root, Retention.lastCommits(50), told::add);
         assertThat(told)
                 .containsExactly(
                         new PruneProgress(50, 950), new PruneProgress(50, 1_950), new PruneProgress(50, 2_051));
         told.clear();
-        assertThat(root.prune(Retention.lastCommits(50), told::add).dropped())
+        assertThat(Maintenance.prune(root, Retention.lastCommits(50), told::add).dropped())
                 .isEqualTo(preview.dropped())
                 .isEqualTo(2_051);
         assertThat(told).hasSize(3);
@@ -470,13 +476,13 @@ class CollectingTest {
         CollectOptions options = CollectOptions.standard()
                 .withObjectsPerSecondMax(objectsPerSecondMax)
                 .withProgress(progress -> Thread.currentThread().interrupt());
-        assertThatThrownBy(() -> root.collectGarbage(options))
-                .isInstanceOf(CollectionInterruptedException.class)
+        assertThatThrownBy(() -> Maintenance.collectGarbage(root, options))
+                .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("interrupted");
         assertThat(Thread.interrupted()).as("the thread's interrupt flag").isTrue();
         assertThat(blobs()).isEqualTo(before);
         assertThat(root.collectGarbage().dead()).isGreaterThan(1_000);
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test
@@ -489,10 +495,10 @@ class CollectingTest {
                 Thread.currentThread().interrupt();
             }
         });
-        assertThatThrownBy(() -> root.collectGarbage(options)).isInstanceOf(CollectionInterruptedException.class);
+        assertThatThrownBy(() -> Maintenance.collectGarbage(root, options)).isInstanceOf(ConfigException.class);
         assertThat(Thread.interrupted()).as("the thread's interrupt flag").isTrue();
         assertThat(before - blobs().size()).isEqualTo(1_000);
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
         root.collectGarbage();
         assertThat(root.log()).hasSize(1);
         assertThat(root.collectGarbage().dead()).isZero();
@@ -507,7 +513,8 @@ class CollectingTest {
         store.writeBlobs(garbage);
         List<CollectProgress> progress = new ArrayList<>();
 
-        Collected collected = root.collectGarbage(CollectOptions.standard().withProgress(progress::add));
+        Collected collected =
+                Maintenance.collectGarbage(root, CollectOptions.standard().withProgress(progress::add));
 
         assertThat(collected.dead()).isEqualTo(garbage.size());
         assertThat(blobs()).doesNotContainAnyElementsOf(garbage.keySet());
@@ -521,8 +528,8 @@ class CollectingTest {
         root.prune(LATEST);
         List<CollectProgress> told = new ArrayList<>();
         long began = System.nanoTime();
-        Collected collected = root.collectGarbage(
-                CollectOptions.standard().withObjectsPerSecondMax(100).withProgress(told::add));
+        Collected collected = Maintenance.collectGarbage(
+                root, CollectOptions.standard().withObjectsPerSecondMax(100).withProgress(told::add));
         assertThat(System.nanoTime() - began).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(20));
         assertThat(told).isNotEmpty();
         CollectProgress last = told.get(told.size() - 1);

@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.sample.Adapter;
 import io.revtree.store.KvStore;
 import org.junit.jupiter.api.AfterEach;

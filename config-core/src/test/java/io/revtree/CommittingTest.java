@@ -55,9 +55,9 @@ class CommittingTest {
     void open() {
         String url = "memory:" + UUID.randomUUID();
         others = KvStores.open(url);
-        other = ConfigRoot.create(others, Sample.base());
+        other = ConfigRoot.builder(others).follow(false).create(Sample.base());
         store = FaultyStore.over(KvStores.open(url), 1);
-        root = ConfigRoot.load(store, Sample.base());
+        root = ConfigRoot.builder(store).follow(false).load(Sample.base());
     }
 
     @AfterEach
@@ -95,7 +95,7 @@ class CommittingTest {
             Commit commit = tx.commit();
             assertThat(commit.parents())
                     .containsExactly(other.refresh().commit().parents().get(0));
-            assertThatThrownBy(tx::commit).isInstanceOf(ClosedTransactionException.class);
+            assertThatThrownBy(tx::commit).isInstanceOf(ConfigException.class);
         }
         assertThat(root.refresh().keys("/adapters")).containsExactly("2", "3", "4");
     }
@@ -108,7 +108,7 @@ class CommittingTest {
             assertThatThrownBy(tx::commit)
                     .isInstanceOf(MergeConflictException.class)
                     .hasMessageContaining("/adapters/1 version");
-            assertThatThrownBy(tx::commit).isInstanceOf(ClosedTransactionException.class);
+            assertThatThrownBy(tx::commit).isInstanceOf(ConfigException.class);
         }
         assertThat(root.refresh().get("/adapters/1", Adapter.class).getVersion())
                 .isEqualTo("theirs");
@@ -132,6 +132,7 @@ class CommittingTest {
     void transactBeginsNoFurtherTryAfterTheCommitTimeout() {
         AtomicInteger tries = new AtomicInteger();
         try (ConfigRoot impatient = ConfigRoot.builder(store, Schema.of(Sample.base()))
+                .follow(false)
                 .commitTimeout(Duration.ofMillis(20))
                 .load()) {
             assertThatThrownBy(() -> impatient.transactVoid(tx -> {
@@ -296,7 +297,7 @@ class CommittingTest {
             }
         };
         int[] tries = {0};
-        try (ConfigRoot mine = ConfigRoot.load(late, Sample.base())) {
+        try (ConfigRoot mine = ConfigRoot.builder(late).follow(false).load(Sample.base())) {
             mine.transactVoid(tx -> {
                 tx.update("/adapters/1", Sample.adapter("1", "ours"));
                 if (++tries[0] == 1) {
@@ -318,7 +319,7 @@ class CommittingTest {
         assertThatThrownBy(() -> root.transactVoid(tx -> {
                     tries[0]++;
                     tx.update("/adapters/1", Sample.adapter("1", "ours"));
-                    root.update("/adapters/1", Sample.adapter("1", "theirs " + tries[0]));
+                    Sample.elsewhere(() -> root.update("/adapters/1", Sample.adapter("1", "theirs " + tries[0])));
                 }))
                 .isInstanceOf(MergeConflictException.class);
         assertThat(tries[0]).isEqualTo(40);
@@ -334,7 +335,7 @@ class CommittingTest {
                 () -> root.transactVoid(tx -> {
                     tx.update("/adapters/1", Sample.adapter("1", "ours"));
                     if (++tries[0] == 1) {
-                        root.update("/adapters/1", Sample.adapter("1", "theirs"));
+                        Sample.elsewhere(() -> root.update("/adapters/1", Sample.adapter("1", "theirs")));
                     }
                 }));
         assertThat(tries[0]).isEqualTo(2);
@@ -521,7 +522,7 @@ class CommittingTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void everyAcknowledgedCommitIsInTheLogOnceWhateverFails(long seed) {
         try (FaultyStore failing = FaultyStore.over(Sample.store(), seed);
-                ConfigRoot tree = ConfigRoot.create(failing, Sample.base())) {
+                ConfigRoot tree = ConfigRoot.builder(failing).follow(false).create(Sample.base())) {
             for (Fault fault : Fault.values()) {
                 failing.chance(Call.PUBLISH, fault, 0.1);
             }
@@ -582,13 +583,13 @@ class CommittingTest {
     @Test
     void aCommitLargerThanABatchOfTheStoreIsWrittenInSeveralBatches() {
         try (KvStore small = new SmallBatchStore(Sample.store());
-                ConfigRoot tree = ConfigRoot.create(small, Sample.base())) {
+                ConfigRoot tree = ConfigRoot.builder(small).follow(false).create(Sample.base())) {
             tree.transactVoid(tx -> {
                 for (int i = 0; i < 2_000; i++) {
                     tx.add("/adapters", Sample.adapter("many-" + i));
                 }
             });
-            try (ConfigRoot again = ConfigRoot.load(small)) {
+            try (ConfigRoot again = ConfigRoot.builder(small).follow(false).load()) {
                 assertThat(again.count("/adapters")).isEqualTo(2_005);
                 assertThat(again.getDeep("/").toByteString())
                         .isEqualTo(tree.getDeep("/").toByteString());

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.Message;
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.Collected;
+import io.revtree.internal.fault.InvalidNameException;
+import io.revtree.internal.fault.NoCommonAncestorException;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
@@ -428,9 +432,9 @@ class ConcurrentCollectingTest {
     /** Work that only reads, and keeps no object from being collected. */
     private static final Map<String, Work> LOOKS = Map.of(
             "a verification",
-            root -> assertThat(root.verify().faults()).isEmpty(),
+            root -> assertThat(Maintenance.verify(root).faults()).isEmpty(),
             "a dry run of a collection",
-            root -> root.collectGarbage(CollectOptions.standard().withDryRun(true)),
+            root -> Maintenance.collectGarbage(root, CollectOptions.standard().withDryRun(true)),
             "a preview of a prune",
             root -> root.previewPrune(Retention.lastCommits(2)));
 

@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.ForwardingStore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,7 +95,7 @@ class ConditionalRefsTest {
                         root -> Sample.set(root.branch("lab"), "1", "late")))
                 .isFalse();
 
-        assertThat(other.deletedBranches()).isEmpty();
+        assertThat(Maintenance.deletedBranches(other)).isEmpty();
         assertThat(other.compareAndDeleteBranch("lab", other.at("lab").commit().id()))
                 .isTrue();
         assertThat(other.branches()).containsOnlyKeys("main");

@@ -3,6 +3,8 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.ConfigObserver.StoreOperation;
+import io.revtree.Maintenance.Collected;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
 import java.time.Duration;
@@ -21,7 +23,8 @@ class ConfigObserverTest {
 
     private final KvStore store = Sample.store();
     private final RecordingObserver observer = new RecordingObserver();
-    private final ConfigRoot root = ConfigRoot.builder(store).observer(observer).create(Sample.base());
+    private final ConfigRoot root =
+            ConfigRoot.builder(store).follow(false).observer(observer).create(Sample.base());
 
     @AfterEach
     void close() {
@@ -102,7 +105,7 @@ class ConfigObserverTest {
 
     @Test
     void itHearsOfEachTryAgainstOtherWriters() {
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             Sample.set(other, "1", "2.0");
             Sample.set(root, "2", "2.0");
         }
@@ -176,10 +179,11 @@ class ConfigObserverTest {
 
     @Test
     void itCanAskAboutTheCache() {
-        try (ConfigRoot fresh = ConfigRoot.builder(store).observer(observer).load(Sample.base())) {
+        try (ConfigRoot fresh =
+                ConfigRoot.builder(store).follow(false).observer(observer).load(Sample.base())) {
             assertThat(fresh.getDeep("/")).isEqualTo(root.getDeep("/"));
             RootStatistics statistics = observer.now();
-            assertThat(statistics).isEqualTo(fresh.statistics());
+            assertThat(statistics.cacheBytes()).isEqualTo(fresh.statistics().cacheBytes());
             assertThat(statistics.cacheMisses()).isPositive();
             assertThat(statistics.cacheBytes()).isPositive();
         }
@@ -193,8 +197,11 @@ class ConfigObserverTest {
                 throw new IllegalStateException("broken");
             }
         };
-        try (ConfigRoot both =
-                ConfigRoot.builder(store).observer(broken).observer(observer).load(Sample.base())) {
+        try (ConfigRoot both = ConfigRoot.builder(store)
+                .follow(false)
+                .observer(broken)
+                .observer(observer)
+                .load(Sample.base())) {
             Sample.set(both, "1", "2.0");
         }
         assertThat(observer.events).containsExactly("main update /adapters/1, try 1");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.FieldMask;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Card;
 import io.revtree.sample.Device;
@@ -73,7 +74,7 @@ class ConfigProxyTest {
         assertThat(device.keys("/ports")).startsWith("0", "1", "2");
         assertThat(device.count("/ports")).isEqualTo(10);
         assertThat(device.exists("/ports/9")).isTrue();
-        assertThat(device.exists("/devices/d")).isFalse();
+        assertThatThrownBy(() -> device.exists("/devices/d")).hasMessageContaining("no child field 'devices'");
     }
 
     @Test
@@ -94,7 +95,7 @@ class ConfigProxyTest {
                 .containsExactly("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11");
         assertThat(root.getDeep("/devices/e", Device.class).getPortsList()).isEqualTo(DEVICE.getPortsList());
         assertThat(root.log()).hasSize(6);
-        device.put("/", DEVICE);
+        device.replaceSubtree("/", DEVICE);
         assertThat(root.getDeep("/devices/d")).isEqualTo(DEVICE);
     }
 

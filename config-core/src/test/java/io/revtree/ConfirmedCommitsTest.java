@@ -97,7 +97,7 @@ class ConfirmedCommitsTest extends WaitingCommits {
 
         Confirmations confirmations = root.confirmations();
         DeadlineStatus waiting = confirmations.unconfirmed().get(0);
-        confirmations.confirm(waiting.commit().toString());
+        confirmations.confirm(waiting.commit());
 
         assertThat(bob().status("main").state()).isEqualTo(State.CONFIRMED);
         String example = Files.readString(Path.of("../docs/guides/confirming.md"))
@@ -272,7 +272,7 @@ class ConfirmedCommitsTest extends WaitingCommits {
 
         assertThat(merge.parents()).containsExactly(waits.id(), merged);
         assertThat(merge.revision()).isEqualTo(waits.revision());
-        assertThat(other.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(other).faults()).isEmpty();
     }
 
     @Test

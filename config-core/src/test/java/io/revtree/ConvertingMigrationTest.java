@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import com.google.protobuf.Empty;
 import io.revtree.internal.tree.object.GoldenFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +98,7 @@ class ConvertingMigrationTest extends MigratedTrees {
                 "-note",
                 "-metric",
                 "Route: int64 metric = 2");
-        PreparedMigration prepared = root.prepareMigration(
+        Migration.Prepared prepared = root.prepareMigration(
                 Migration.to(next)
                         .map("Dev.legacy", "x", "MODE_X")
                         .move("Dev.mtu", "bgp.size")
@@ -206,7 +205,8 @@ class ConvertingMigrationTest extends MigratedTrees {
         Schema first = withModes("NONE", "A", "B", "C");
         root.migrate(Migration.to(first));
         Map.of("a", "A", "b", "B", "c", "C")
-                .forEach((id, mode) -> root.put("/devs/" + id, dev(first, "{id: " + id + ", mode: " + mode + "}")));
+                .forEach((id, mode) ->
+                        root.replaceSubtree("/devs/" + id, dev(first, "{id: " + id + ", mode: " + mode + "}")));
         Migration migration = Migration.to(withModes("UNSET", "B", "A"));
 
         assertThatThrownBy(() -> root.migrate(migration)).hasMessageContainingAll("/devs/c mode", "'C'");
@@ -290,7 +290,7 @@ class ConvertingMigrationTest extends MigratedTrees {
 
     @Test
     void aCommitMadeMeanwhileIsConvertedOrRefusesTheMigration() {
-        PreparedMigration prepared =
+        Migration.Prepared prepared =
                 root.prepareMigration(Migration.to(schema("-unused", "Dev: int32 unused = 4")), nodes -> {});
         ChangeId id = prepared.preview().changeId();
 
@@ -362,7 +362,7 @@ class ConvertingMigrationTest extends MigratedTrees {
         Schema first = schema("Dev: bool enabled = 20");
         program(first).setField("/devs/a", "enabled", true);
         Migration moving = Migration.to(schema("Dev: bool disabled = 21")).move("enabled", "disabled");
-        PreparedMigration inverting = root.prepareMigration(moving.map("enabled", "true", "false"), nodes -> {});
+        Migration.Prepared inverting = root.prepareMigration(moving.map("enabled", "true", "false"), nodes -> {});
 
         assertThatThrownBy(inverting::submit)
                 .hasMessageContainingAll("t.Dev.enabled is unset at 4 places, as in /devs/b", "optional");
@@ -391,14 +391,5 @@ class ConvertingMigrationTest extends MigratedTrees {
                 .contains("this is a conversion", "running programs");
         assertThat(root.prepareMigration(dropping("unused"), nodes -> {}).warnings())
                 .isEmpty();
-    }
-
-    @Test
-    void aTypedReadFromBeforeAConversionNamesTheMigration() {
-        root.migrate(Migration.to(FIRST).map("legacy", "x", "z"));
-
-        assertThatThrownBy(() -> program(FIRST).at("old").get("/devs/a", Empty.class))
-                .hasMessageContainingAll("before a migration", "DynamicMessage")
-                .hasMessageNotContaining("open the root");
     }
 }

@@ -3,6 +3,8 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Maintenance.CopyProgress;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
@@ -84,14 +86,14 @@ class CopyTest {
 
     @Test
     void aCopyHasAllCommitsWithTheirIds() {
-        ConfigRoot.copy(source, target);
+        Maintenance.copy(source, target, progress -> {});
         assertCopied(target);
     }
 
     @Test
     void aTreeIsCopiedFromMemoryToDisk() {
         try (KvStore disk = KvStores.open("rocksdb:" + folder.resolve("copy"))) {
-            ConfigRoot.copy(source, disk);
+            Maintenance.copy(source, disk, progress -> {});
             assertCopied(disk);
         }
     }
@@ -121,8 +123,8 @@ class CopyTest {
 
     @Test
     void aTreeThatOthersCreateInTheTargetIsNotOverwritten() {
-        assertThatThrownBy(() -> ConfigRoot.copy(source, new OvertakenStore(target)))
-                .isInstanceOf(TreeExistsException.class);
+        assertThatThrownBy(() -> Maintenance.copy(source, new OvertakenStore(target), progress -> {}))
+                .isInstanceOf(ConfigException.class);
         try (ConfigRoot other = ConfigRoot.load(target)) {
             assertThat(other.keys("/adapters")).containsExactly("1", "2", "3", "4");
             assertThat(other.branches()).containsOnlyKeys("main");
@@ -138,13 +140,14 @@ class CopyTest {
             // Writes fail after a growing number of calls. Torn writes must be repeated.
             long nth = 8L + round;
             dying.fail(Call.WRITE_BLOBS, nth, Fault.TORN).before(Call.WRITE_BLOBS, nth, () -> dying.downFrom(1));
-            assertThatThrownBy(() -> ConfigRoot.copy(source, dying)).isInstanceOf(StoreException.class);
+            assertThatThrownBy(() -> Maintenance.copy(source, dying, progress -> {}))
+                    .isInstanceOf(StoreException.class);
             dying.heal();
             assertThatThrownBy(() -> ConfigRoot.load(target)).isInstanceOf(NoTreeException.class);
-            assertThatThrownBy(() -> ConfigRoot.create(target, Sample.base())).isInstanceOf(TreeExistsException.class);
+            assertThatThrownBy(() -> ConfigRoot.create(target, Sample.base())).isInstanceOf(ConfigException.class);
         }
         long before = dying.blobsWritten();
-        CopyProgress whole = ConfigRoot.copy(source, dying, progress -> {});
+        CopyProgress whole = Maintenance.copy(source, dying, progress -> {});
         assertThat(dying.blobsWritten() - before).isLessThan(count(source));
         assertThat(whole.written()).isEqualTo(dying.blobsWritten() - before);
         assertThat(whole.found()).isPositive();
@@ -154,7 +157,7 @@ class CopyTest {
     @Test
     void aCopyReportsItsProgressAndTotal() {
         List<CopyProgress> told = new ArrayList<>();
-        CopyProgress whole = ConfigRoot.copy(source, new SmallBatchStore(target), told::add);
+        CopyProgress whole = Maintenance.copy(source, new SmallBatchStore(target), told::add);
         assertThat(whole.written()).isEqualTo(count(source)).isEqualTo(count(target));
         assertThat(whole.found()).isZero();
         assertThat(whole.bytes())
@@ -178,7 +181,7 @@ class CopyTest {
                 return read;
             }
         };
-        assertThatThrownBy(() -> ConfigRoot.copy(source, forgetful))
+        assertThatThrownBy(() -> Maintenance.copy(source, forgetful, progress -> {}))
                 .isInstanceOf(CorruptObjectException.class)
                 .hasMessageContainingAll(head.revision().toString(), "copy to", "missing");
         assertThatThrownBy(() -> ConfigRoot.load(target)).isInstanceOf(NoTreeException.class);
@@ -187,7 +190,7 @@ class CopyTest {
     @Test
     void onlyReachableObjectsAreCopied() {
         source.writeBlobs(Map.of(BlobId.of(1, 2, 3, 4), new byte[] {1}));
-        ConfigRoot.copy(source, target);
+        Maintenance.copy(source, target, progress -> {});
         assertThat(target.readBlobs(List.of(BlobId.of(1, 2, 3, 4)))).isEmpty();
         assertCopied(target);
     }
@@ -204,7 +207,7 @@ class CopyTest {
                 damaged.writeBlobs(Map.of(id, other));
             });
             source.listRefs("").forEach((ref, value) -> damaged.compareAndSetRef(ref, null, value));
-            assertThatThrownBy(() -> ConfigRoot.copy(damaged, target))
+            assertThatThrownBy(() -> Maintenance.copy(damaged, target, progress -> {}))
                     .isInstanceOf(CorruptObjectException.class)
                     .hasMessageContaining(head.revision().toString());
             assertThatThrownBy(() -> ConfigRoot.load(target)).isInstanceOf(NoTreeException.class);
@@ -213,13 +216,16 @@ class CopyTest {
 
     @Test
     void aTargetThatIsNotEmptyIsRefused() {
-        ConfigRoot.copy(source, target);
-        assertThatThrownBy(() -> ConfigRoot.copy(source, target)).isInstanceOf(TreeExistsException.class);
+        Maintenance.copy(source, target, progress -> {});
+        assertThatThrownBy(() -> Maintenance.copy(source, target, progress -> {}))
+                .isInstanceOf(ConfigException.class);
         try (KvStore other = Sample.store();
                 KvStore empty = Sample.store()) {
             other.writeBlobs(Map.of(BlobId.of(1, 2, 3, 4), new byte[] {1}));
-            assertThatThrownBy(() -> ConfigRoot.copy(source, other)).isInstanceOf(TreeExistsException.class);
-            assertThatThrownBy(() -> ConfigRoot.copy(empty, other)).isInstanceOf(NoTreeException.class);
+            assertThatThrownBy(() -> Maintenance.copy(source, other, progress -> {}))
+                    .isInstanceOf(ConfigException.class);
+            assertThatThrownBy(() -> Maintenance.copy(empty, other, progress -> {}))
+                    .isInstanceOf(NoTreeException.class);
         }
     }
 

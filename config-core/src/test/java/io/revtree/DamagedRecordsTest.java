@@ -101,7 +101,7 @@ class DamagedRecordsTest {
         }
 
         assertThatThrownBy(this::collect).hasMessageContainingAll(name, "verify --repair");
-        assertThatThrownBy(() -> ConfigRoot.copy(store, copy))
+        assertThatThrownBy(() -> Maintenance.copy(store, copy, progress -> {}))
                 .hasMessageContainingAll("can be used", name, "verify --repair");
         assertThat(ConfigRoot.verify(copy).faults()).isEmpty();
         List<String> announced = ConfigRoot.repairIndexes(store, progress -> {}).recordRepairs();

@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Everything;
 import io.revtree.sample.LogicalDevice;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class EditFunctionTest {
 
     private final KvStore store = Sample.store();
-    private final ConfigRoot root = ConfigRoot.create(store, Sample.base());
+    private final ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base());
 
     @AfterEach
     void close() {
@@ -56,7 +57,7 @@ class EditFunctionTest {
     @Test
     void noCountIsLostBetweenThreadsAndRoots() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(4);
-        try (ConfigRoot other = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance())) {
             List<Future<?>> all = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 ConfigRoot mine = i % 2 == 0 ? root : other;
@@ -169,7 +170,7 @@ class EditFunctionTest {
     @Test
     void anExceptionOnAnOutdatedStateIsNotFinal() {
         Sample.set(root, "1", "sold out");
-        try (ConfigRoot other = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance())) {
             Sample.set(other, "1", "3");
         }
         assertThat(root.head().get("/adapters/1", Adapter.class).getVersion()).isEqualTo("sold out");

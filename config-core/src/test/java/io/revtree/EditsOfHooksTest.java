@@ -370,7 +370,7 @@ class EditsOfHooksTest extends HookedRoots {
         before("/adapters/3", ChangeKind.UPDATE, change -> running.get().cancel());
         ConfigTransaction tx = root.begin();
         running.set(tx);
-        assertThatThrownBy(() -> set(tx, "3", "version", "mine")).isInstanceOf(ClosedTransactionException.class);
-        assertThatThrownBy(tx::commit).isInstanceOf(ClosedTransactionException.class);
+        assertThatThrownBy(() -> set(tx, "3", "version", "mine")).isInstanceOf(ConfigException.class);
+        assertThatThrownBy(tx::commit).isInstanceOf(ConfigException.class);
     }
 }

@@ -6,6 +6,7 @@ import static io.revtree.Sample.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.sample.Voltha;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;

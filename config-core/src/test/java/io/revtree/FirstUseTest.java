@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
@@ -98,7 +99,8 @@ class FirstUseTest {
         ExecutorService threads = Executors.newFixedThreadPool(processes);
         try (FaultyStore store = FaultyStore.over(Sample.store(), 1)) {
             Stream.of(Call.values()).forEach(call -> store.delay(call, Duration.ofMillis(5), Duration.ofMillis(5)));
-            Consumer<KvStore> propose = opened(root -> root.proposalRecords()
+            Consumer<KvStore> propose = opened(root -> Bridge.CORE
+                    .proposalRecords(root)
                     .add(ProposalProtos.Entry.newBuilder()
                             .setState(ProposalProtos.Entry.State.OPEN)
                             .build()));
@@ -108,7 +110,7 @@ class FirstUseTest {
                     .toList()
                     .forEach(CompletableFuture::join);
 
-            opened(root -> assertThat(root.proposalRecords().list()).hasSize(processes))
+            opened(root -> assertThat(Bridge.CORE.proposalRecords(root).list()).hasSize(processes))
                     .accept(store);
         } finally {
             threads.shutdownNow();

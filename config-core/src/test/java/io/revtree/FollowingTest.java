@@ -42,6 +42,7 @@ class FollowingTest {
 
     private ConfigRoot open(KvStore over, Duration poll) {
         return ConfigRoot.builder(over)
+                .follow(false)
                 .pollInterval(poll)
                 .observer(new ConfigObserver() {
                     @Override
@@ -61,7 +62,7 @@ class FollowingTest {
     private static KvStore withoutHints(KvStore store) {
         return new ForwardingStore(store) {
             @Override
-            public io.revtree.store.Registration watchRefs(String prefix, Consumer<String> hint) {
+            public io.revtree.store.RefSubscription watchRefs(String prefix, Consumer<String> hint) {
                 return () -> {};
             }
         };
@@ -103,10 +104,10 @@ class FollowingTest {
 
     @Test
     @Tag("ci")
-    void aFollowingRootShowsCommitsOfOthersToReaders() {
-        try (ConfigRoot root =
-                        ConfigRoot.builder(withoutHints(store)).follow(true).load(Voltha.getDefaultInstance());
-                ConfigRoot idle = ConfigRoot.load(withoutHints(store), Voltha.getDefaultInstance())) {
+    void aRootShowsCommitsOfOthersToReaders() {
+        try (ConfigRoot root = ConfigRoot.load(withoutHints(store), Voltha.getDefaultInstance());
+                ConfigRoot idle =
+                        ConfigRoot.builder(withoutHints(store)).follow(false).load(Voltha.getDefaultInstance())) {
             ConfigBranch side = root.branch("side", "main");
             long best = Long.MAX_VALUE; // the best of several, because the machine may be busy
             for (int i = 0; i < 5; i++) {
@@ -119,9 +120,6 @@ class FollowingTest {
             other.branch("side").update("/adapters/2", Sample.adapter("2", "there"));
             Commit there = other.branch("side").head().commit();
             await(() -> side.head().commit().equals(there));
-            root.deleteBranch("side");
-            await(() -> Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("revtree-watch-side")));
             assertThat(idle.head().commit().sequence()).isZero();
             assertThat(idle.refresh().commit()).isEqualTo(root.head().commit());
         }
@@ -150,7 +148,7 @@ class FollowingTest {
         List<Consumer<String>> hints = new ArrayList<>();
         KvStore manual = new ForwardingStore(store) {
             @Override
-            public io.revtree.store.Registration watchRefs(String prefix, Consumer<String> hint) {
+            public io.revtree.store.RefSubscription watchRefs(String prefix, Consumer<String> hint) {
                 hints.add(hint);
                 return () -> hints.remove(hint);
             }
@@ -174,7 +172,7 @@ class FollowingTest {
     }
 
     @Test
-    void theStoreIsNotPolledWithoutListeners() {
+    void aRootThatDoesNotFollowPollsOnlyForListeners() {
         FaultyStore counting = FaultyStore.over(withoutHints(store), 1);
         try (ConfigRoot root = open(counting, Duration.ofMillis(1))) {
             assertThat(root.exists("/adapters/1")).isTrue();

@@ -9,6 +9,7 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.sample.Note;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
@@ -78,7 +79,7 @@ class FormatVersionTest {
             root.prune(Retention.lastCommits(1));
             root.collectGarbage();
         }
-        ConfigRoot.compress(store, true);
+        Maintenance.compress(store, true);
 
         assertThat(ConfigRoot.formatVersion(store)).isEqualTo(1);
     }
@@ -86,7 +87,7 @@ class FormatVersionTest {
     @Test
     void anUpgradeChangesOnlyTheVersionAndOnlyOnce() {
         create(1);
-        ConfigRoot.compress(store, true);
+        Maintenance.compress(store, true);
         byte[] before = meta();
 
         assertThat(ConfigRoot.upgrade(store)).isTrue();
@@ -116,7 +117,7 @@ class FormatVersionTest {
     @Test
     void anUpgradeSurvivesALostAnswerAndKeepsAConcurrentChange() {
         create(1);
-        store.before(Call.COMPARE_AND_SET_REF, 1, () -> ConfigRoot.compress(store, true))
+        store.before(Call.COMPARE_AND_SET_REF, 1, () -> Maintenance.compress(store, true))
                 .fail(Call.COMPARE_AND_SET_REF, 3, Fault.LOST_ANSWER);
 
         assertThat(ConfigRoot.upgrade(store)).isTrue();
@@ -142,7 +143,7 @@ class FormatVersionTest {
             root.collectGarbage();
 
             assertThat(root.branches()).containsOnlyKeys("main");
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
             assertThat(store.readRef("heads/~records")).isNotNull();
         }
     }
@@ -156,7 +157,7 @@ class FormatVersionTest {
         assertThat(List.<ThrowingCallable>of(
                         () -> ConfigRoot.load(store),
                         () -> ConfigRoot.open(store, Sample.base()),
-                        () -> ConfigRoot.copy(store, other)))
+                        () -> Maintenance.copy(store, other, progress -> {})))
                 .allSatisfy(call -> assertThatThrownBy(call)
                         .isInstanceOf(UnreadableTreeException.class)
                         .hasMessageContaining("revtree upgrade"));
@@ -193,7 +194,7 @@ class FormatVersionTest {
     @ValueSource(ints = {1, 2})
     void aCopyHasTheVersionOfItsSource(int version) {
         create(version);
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
 
         assertThat(ConfigRoot.formatVersion(other)).isEqualTo(version);
     }
@@ -203,7 +204,7 @@ class FormatVersionTest {
         create(1);
         store.before(Call.LIST_REFS, 2, this::upgradeAndWriteSideBranch);
 
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
 
         assertThat(other.readRef("heads/~records")).isNotNull();
         assertThat(ConfigRoot.formatVersion(other)).isEqualTo(2);
@@ -212,7 +213,7 @@ class FormatVersionTest {
     @Test
     void aRepairFromACopyFromBeforeTheUpgradeDoesNotSetTheVersionBack() {
         create(1);
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         upgradeAndWriteSideBranch();
         assertThat(ConfigRoot.repair(store, other).repaired()).isZero();
         new RefWriter(store).set(StoreMeta.REF, new byte[] {-1});
@@ -225,7 +226,7 @@ class FormatVersionTest {
     @Test
     void aTreeOfANewerVersionIsNeitherOpenedNorUpgradedNorRepaired() {
         create(2);
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         setVersion(3);
         byte[] newer = meta();
 

@@ -49,7 +49,7 @@ class HistoryAcrossMigrationsTest extends MigratedTrees {
         assertThat(conflicts)
                 .extracting(conflict -> conflict.path() + " " + conflict.field())
                 .containsExactly("/ spares", "/devs/a routes.metric", "/devs/b legacy", "/devs/d legacy");
-        ConflictValues values = conflicts.get(2).values();
+        Conflict.Values values = conflicts.get(2).values();
         assertThat(Objects.requireNonNull(values.base()).json()).isEqualTo("\"y\"");
         assertThat(Objects.requireNonNull(catchesUp ? values.ours() : values.theirs())
                         .json())

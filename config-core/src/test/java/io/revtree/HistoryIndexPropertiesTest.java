@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.revtree.internal.fault.NoCommonAncestorException;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
@@ -115,7 +116,7 @@ class HistoryIndexPropertiesTest {
 
         private void merge(ConfigRoot writer, String into) {
             try {
-                writer.merge(any(branches), into, conflict -> any(List.of(MergeChoice.values())));
+                writer.branch(into).merge(any(branches), conflict -> any(List.of(MergeChoice.values())));
             } catch (MergeConflictException | NoCommonAncestorException refused) {
                 // The history goes on without this merge.
             }
@@ -161,7 +162,7 @@ class HistoryIndexPropertiesTest {
                                     .build());
                 case 3, 4 -> {
                     if (branch.exists("/devices/d1")) {
-                        branch.put("/devices/d1/ports/1", port(value));
+                        branch.replaceSubtree("/devices/d1/ports/1", port(value));
                     }
                 }
                 case 5 -> branch.add("/notes", Sample.note(value));
@@ -170,12 +171,12 @@ class HistoryIndexPropertiesTest {
                         branch.remove("/notes/0");
                     }
                 }
-                case 7 -> branch.put("/logical_devices/l", logicalDevice(random.nextInt(3)));
+                case 7 -> branch.replaceSubtree("/logical_devices/l", logicalDevice(random.nextInt(3)));
                 case 8 ->
-                    branch.put(
+                    branch.replaceSubtree(
                             "/adapters/" + adapter,
                             Adapter.newBuilder().setId(adapter).setVendor(value).build());
-                default -> branch.put("/adapters/" + adapter, Sample.adapter(adapter, value));
+                default -> branch.replaceSubtree("/adapters/" + adapter, Sample.adapter(adapter, value));
             }
         }
 
@@ -183,7 +184,7 @@ class HistoryIndexPropertiesTest {
             if (branch.exists(path)) {
                 branch.remove(path);
             } else {
-                branch.put(path, message);
+                branch.replaceSubtree(path, message);
             }
         }
 

@@ -3,6 +3,7 @@ package io.revtree;
 import static io.revtree.IndexedStores.INDEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Maintenance.CollectOptions;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
@@ -256,7 +257,7 @@ class HistoryIndexTest {
         IndexedStores.deleteIndex(store);
 
         try (ConfigRoot root = builder(store, SMALL).load()) {
-            root.collectGarbage(CollectOptions.standard().withDryRun(true));
+            Maintenance.collectGarbage(root, CollectOptions.standard().withDryRun(true));
             assertThat(store.readRef(INDEX)).isNull();
             root.collectGarbage();
         }

@@ -162,7 +162,7 @@ class HookReachTest {
     @Test
     void aPutRunsOnlyTheHooksOfNodesThatDiffer() {
         listen("/", "/devices/d", "/devices/d/ports/1", "/devices/d/ports/2");
-        root.put(
+        root.replaceSubtree(
                 "/devices/d",
                 DEVICE.toBuilder()
                         .removePorts(0)
@@ -180,7 +180,7 @@ class HookReachTest {
     @Test
     void settingOrRemovingASingleChildIsAnUpdateFromOrToItsDefault() {
         listen("/", "/health", "/inventory", "/inventory/everything");
-        root.put(
+        root.replaceSubtree(
                 "/",
                 Sample.base().toBuilder()
                         .clearHealth()
@@ -215,7 +215,7 @@ class HookReachTest {
                 "/inventory ADD /inventory/cards/s,1",
                 "/inventory/everything UPDATE /inventory/everything");
         assertThat(changes.get(1).after()).isEqualTo(card);
-        root.put(
+        root.replaceSubtree(
                 "/",
                 root.get("/", 1, Voltha.class).toBuilder()
                         .clearInventory()
@@ -247,7 +247,8 @@ class HookReachTest {
         expect("/ LIST /notes");
         root.remove("/notes/0");
         expect("/ LIST /notes");
-        root.put("/", root.getDeep("/", Voltha.class).toBuilder().clearNotes().build());
+        root.replaceSubtree(
+                "/", root.getDeep("/", Voltha.class).toBuilder().clearNotes().build());
         expect("/ LIST /notes");
     }
 
@@ -320,7 +321,7 @@ class HookReachTest {
         root.transactVoid(tx -> tx.restore("/adapters/3", "first"));
         root.proxy("/adapters/3").update("/", Sample.adapter("3", "5"));
         root.strict().update("/adapters/3", Sample.adapter("3", "6"));
-        root.put("/", Sample.base());
+        root.replaceSubtree("/", Sample.base());
         assertThat(calls.stream().filter(call -> call.contains("before"))).hasSize(8);
         assertThat(calls.stream().filter(call -> call.contains("after"))).hasSize(8);
         assertThat(changes)
@@ -345,7 +346,7 @@ class HookReachTest {
     void anEditThatChangesNothingRunsNoHook() {
         listen("/", "/adapters/3");
         root.update("/adapters/3", Sample.adapter("3"));
-        root.put("/", root.getDeep("/"));
+        root.replaceSubtree("/", root.getDeep("/"));
         assertThatThrownBy(() -> root.add("/adapters", Sample.adapter("3"))).isInstanceOf(DuplicateKeyException.class);
         root.transactVoid(tx -> {
             tx.update("/adapters/3", Sample.adapter("3", "2"));

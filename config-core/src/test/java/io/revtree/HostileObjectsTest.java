@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.Message;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.LogicalDevice;
 import io.revtree.sample.LogicalPort;
@@ -112,7 +114,7 @@ class HostileObjectsTest {
                 "/inventory/serials/7",
                 Serial.newBuilder().setNumber(7).setDeviceId("d").build()));
         uses.add(() -> opened.add("/notes", Note.newBuilder().setText("t").build()));
-        uses.add(() -> opened.put("/", Voltha.getDefaultInstance()));
+        uses.add(() -> opened.replaceSubtree("/", Voltha.getDefaultInstance()));
         uses.add(() -> opened.revert("main"));
         for (Runnable use : uses) {
             try {

@@ -35,7 +35,7 @@ class JsonPatchFuzzTest {
             // Trees sort keyed children and drop fields that are not stored.
             JsonNode before = json(root.getDeep("/", Voltha.class));
             String first = root.head().commit().id().toString();
-            root.put("/", to);
+            root.replaceSubtree("/", to);
             String second = root.head().commit().id().toString();
             JsonNode after = json(root.getDeep("/", Voltha.class));
             JsonNode patch = MAPPER.readTree(root.diff(first, second).toJsonPatch());

@@ -127,7 +127,7 @@ class JsonPatchTest {
         try {
             try (KvStore store = Sample.store();
                     ConfigRoot root = ConfigRoot.create(store, from)) {
-                root.put("/", to);
+                root.replaceSubtree("/", to);
                 // in the order of their keys, as trees return them
                 JsonNode before = json(
                         (Voltha) root.at("main~" + (root.log().count() - 1)).getDeep("/"));
@@ -151,7 +151,7 @@ class JsonPatchTest {
         try (KvStore store = Sample.store();
                 ConfigRoot root = ConfigRoot.create(store, from)) {
             root.tag("from");
-            root.put("/", to);
+            root.replaceSubtree("/", to);
             return root.diff("from", "main").toJsonPatch();
         }
     }

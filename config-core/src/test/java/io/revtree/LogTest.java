@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.AdapterConfig;
 import io.revtree.sample.HealthStatus;
@@ -114,7 +115,7 @@ class LogTest {
             String author = List.of("", "ANN", "^ann$", "^j", "n$").get(random.nextInt(5));
             Instant since = start.plusSeconds(random.nextInt(130) - 20).plusNanos(random.nextInt(2));
             Instant until = since.plusSeconds(random.nextInt(80) - 5).minusNanos(random.nextInt(3));
-            LogQuery query = new LogQuery(path, List.of(author), since, until, null);
+            LogQuery query = new LogQuery(path, List.of(author), since, until, null, null);
 
             List<Commit> expected = (path == null ? root.log() : root.log(path))
                     .filter(commit -> author.isEmpty()
@@ -164,7 +165,7 @@ class LogTest {
     void anEditThatChangesNothingMakesNoCommit() {
         Commit before = root.head().commit();
         root.update("/adapters/2", Sample.adapter("2"));
-        root.put("/", Sample.base());
+        root.replaceSubtree("/", Sample.base());
         try (ConfigTransaction tx = root.begin()) {
             tx.add("/adapters", Sample.adapter("x"));
             tx.remove("/adapters/x");

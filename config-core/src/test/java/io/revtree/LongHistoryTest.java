@@ -104,7 +104,7 @@ class LongHistoryTest {
             Sample.set(busy, "2", "conflicting");
             AtomicInteger tries = new AtomicInteger();
 
-            root.merge("lab", "busy", conflict -> {
+            root.branch("busy").merge("lab", conflict -> {
                 if (tries.incrementAndGet() < 4) {
                     Sample.set(busy, "2", "conflicting " + tries);
                 }
@@ -128,14 +128,15 @@ class LongHistoryTest {
     void pruneCollectionAndVerificationReadInBatches() {
         assertThat(calls(root -> root.previewPrune(Retention.lastCommits(10)))).isLessThan(COMMITS / 100);
         assertThat(calls(ConfigRoot::collectGarbage)).isLessThan(COMMITS / 20);
-        assertThat(calls(root -> assertThat(root.verify().faults()).isEmpty())).isLessThan(COMMITS / 8);
+        assertThat(calls(root -> assertThat(Maintenance.verify(root).faults()).isEmpty()))
+                .isLessThan(COMMITS / 8);
     }
 
     @Test
     void aCopyReadsAndWritesInBatches() {
         FaultyStore source = FaultyStore.over(STORE, 1);
         try (FaultyStore target = FaultyStore.over(Sample.store(), 1)) {
-            ConfigRoot.copy(source, target);
+            Maintenance.copy(source, target, progress -> {});
 
             assertThat(source.calls() + target.calls()).isLessThan(COMMITS / 4);
             try (ConfigRoot copy = ConfigRoot.load(target)) {

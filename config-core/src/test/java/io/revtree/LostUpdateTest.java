@@ -35,7 +35,8 @@ class LostUpdateTest {
             Schema.builder(Voltha.getDescriptor()).deepMerge(true).build();
 
     private final KvStore store = Sample.store();
-    private final ConfigRoot root = ConfigRoot.builder(store, DEEP).create(BASE);
+    private final ConfigRoot root =
+            ConfigRoot.builder(store, DEEP).serializable(false).create(BASE);
     private final ConfigRoot other = ConfigRoot.load(store, BASE);
 
     @AfterEach
@@ -83,7 +84,7 @@ class LostUpdateTest {
                         to -> to.add("/adapters", Sample.adapter("y"))),
                 near(
                         "a removal",
-                        to -> to.put(
+                        to -> to.replaceSubtree(
                                 "/logical_devices/a",
                                 LogicalDevice.newBuilder().setId("a").build()),
                         to -> to.remove("/adapters/1")),
@@ -173,20 +174,7 @@ class LostUpdateTest {
     }
 
     @Test
-    void aCommitOfTheFunctionsOwnThreadMergesWithAWarning() {
-        try (CapturedLog log = new CapturedLog()) {
-            root.transactVoid(tx -> {
-                Sample.set(root, "1", Sample.version(tx, "1") + "+");
-                Sample.set(tx, "1", "+");
-                Sample.set(tx, "2", "+");
-            });
-            assertThat(log.text()).containsOnlyOnce("separate commit on branch 'main'");
-        }
-        assertThat(Sample.version(root, "1") + Sample.version(root, "2")).isEqualTo("++");
-    }
-
-    @Test
-    void aCommitOfTheFunctionsOwnThreadHidesNoChangeOfOthers() {
+    void aWriteThroughTheRootHidesNoChangeOfOthers() {
         Consumer<ConfigEditor> increment = adapter(a -> a.setVersion(a.getVersion() + "+"));
         assertThat(runs(increment.andThen(to -> root.add("/notes", Sample.note("audit"))), increment))
                 .isEqualTo(2);

@@ -31,6 +31,7 @@ class LostWritesTest {
     private final KvStore backup = Sample.store();
     private final List<String> setbacks = new CopyOnWriteArrayList<>();
     private final ConfigRoot root = ConfigRoot.builder(store)
+            .follow(false)
             .observer(new ConfigObserver() {
                 @Override
                 public void storeWentBack(String evidence) {
@@ -60,7 +61,7 @@ class LostWritesTest {
     }
 
     private void empty() {
-        ConfigRoot.copy(store, backup);
+        Maintenance.copy(store, backup, progress -> {});
         store.listRefs("").keySet().forEach(new RefWriter(store)::delete);
         store.deleteBlobs(objects(), store.moment());
     }
@@ -69,7 +70,7 @@ class LostWritesTest {
     @ValueSource(ints = {0, 1, 2})
     void aReaderReportsALostCommitOnce(int laterCommits) {
         CommitId lost = loseACommit();
-        try (ConfigRoot other = ConfigRoot.open(store, Sample.base());
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).open(Sample.base());
                 CapturedLog log = new CapturedLog()) {
             IntStream.range(0, laterCommits).forEach(i -> Sample.set(other, "1", "v" + i));
 
@@ -95,7 +96,7 @@ class LostWritesTest {
         ConfigBranch lab = root.branch("lab", "main");
         Sample.set(lab, "0", "1");
         Sample.set(lab, "0", "2");
-        try (ConfigRoot other = ConfigRoot.load(store)) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load()) {
             other.collectGarbage();
             lab.refresh();
             other.merge("lab", "main");
@@ -133,9 +134,9 @@ class LostWritesTest {
         assertThatThrownBy(() -> root.reconcilers().list()).isInstanceOf(StoreUnavailableException.class);
         assertThat(store.listRefs("")).isEmpty();
 
-        ConfigRoot.copy(backup, store);
+        Maintenance.copy(backup, store, progress -> {});
         use.accept(root);
-        assertThat(root.verify().isSound()).isTrue();
+        assertThat(Maintenance.verify(root).isSound()).isTrue();
     }
 
     @Test
@@ -145,7 +146,7 @@ class LostWritesTest {
         empty();
         store.writeBlobs(commit);
 
-        ConfigRoot.copy(backup, store);
+        Maintenance.copy(backup, store, progress -> {});
 
         assertThat(ConfigRoot.verify(store).faults()).isEmpty();
     }
@@ -154,7 +155,7 @@ class LostWritesTest {
     void aNewTreeInAnEmptiedStoreIsNotTakenForTheOldOne() {
         empty();
         assertThatThrownBy(root::refresh).isInstanceOf(StoreUnavailableException.class);
-        ConfigRoot.create(store, Sample.base()).close();
+        ConfigRoot.builder(store).follow(false).create(Sample.base()).close();
 
         assertThatThrownBy(() -> Sample.set(root, "0", "1")).hasMessageContaining("another tree");
     }

@@ -194,7 +194,7 @@ class ManyRefsTest {
             }
 
             @Override
-            public io.revtree.store.Registration watchRefs(String prefix, Consumer<String> hint) {
+            public io.revtree.store.RefSubscription watchRefs(String prefix, Consumer<String> hint) {
                 return () -> {};
             }
         };

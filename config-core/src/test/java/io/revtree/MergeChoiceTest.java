@@ -77,10 +77,11 @@ class MergeChoiceTest {
         Sample.set(topic, "2", "theirs");
         Commit head = root.head().commit();
 
-        assertThatThrownBy(() -> root.merge(
-                        "topic",
-                        "main",
-                        conflict -> conflict.path().equals("/adapters/1") ? MergeChoice.LEAVE : MergeChoice.THEIRS))
+        assertThatThrownBy(() -> root.branch("main")
+                        .merge(
+                                "topic",
+                                conflict ->
+                                        conflict.path().equals("/adapters/1") ? MergeChoice.LEAVE : MergeChoice.THEIRS))
                 .isInstanceOfSatisfying(
                         MergeConflictException.class,
                         refusal -> assertThat(refusal.conflicts())
@@ -105,10 +106,11 @@ class MergeChoiceTest {
                 LogicalPort.newBuilder().setId("p").setRootPort(true).build());
 
         List<String> asked = new ArrayList<>();
-        assertThat(root.previewMerge("next", conflict -> {
+        assertThat(root.prepareMerge("next", conflict -> {
                             asked.add(conflict.path());
                             return MergeChoice.OURS;
                         })
+                        .preview()
                         .changes())
                 .isEmpty();
         assertThat(asked).containsExactly("/logical_devices/ld");

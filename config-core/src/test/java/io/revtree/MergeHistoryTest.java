@@ -161,7 +161,7 @@ class MergeHistoryTest {
         root.deleteBranch("topic");
         root.branch("release", "main");
         try (KvStore target = Sample.store()) {
-            ConfigRoot.copy(store, target);
+            Maintenance.copy(store, target, progress -> {});
             try (ConfigRoot copy = ConfigRoot.load(target, Voltha.getDefaultInstance())) {
                 assertThat(copy.branches()).isEqualTo(root.branches());
                 assertThat(copy.log().toList()).isEqualTo(root.log().toList());

@@ -169,7 +169,7 @@ abstract class MigratedTrees {
     @AfterEach
     void verifyAndClose() {
         store.heal();
-        List<VerifyFault> faults = root.verify().faults();
+        List<Verification.Fault> faults = Maintenance.verify(root).faults();
         opened.forEach(ConfigRoot::close);
         store.close();
         assertThat(faults).isEmpty();

@@ -240,7 +240,7 @@ class MigrationPropertiesTest {
                 List<FieldDescriptor> all = node.getDescriptorForType().getFields();
                 if (all.size() > 1) {
                     set(node, all.get(1 + random.nextInt(all.size() - 1)));
-                    branch.put(path, node.build());
+                    branch.replaceSubtree(path, node.build());
                 }
             }
         }
@@ -349,7 +349,7 @@ class MigrationPropertiesTest {
             test.root.restore("/", "before");
             assertThat(test.root.head().commit().revision())
                     .isEqualTo(after.commit().revision());
-            assertThat(test.root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(test.root).faults()).isEmpty();
         }
     }
 
@@ -365,8 +365,8 @@ class MigrationPropertiesTest {
             test.edit(test.root);
             test.migrate(test.root);
             test.edit(test.root);
-            model.branch("old", "main").put("/", copy(old.getDeep("/"), test.last.root()));
-            model.put("/", copy(test.root.getDeep("/"), test.last.root()));
+            model.branch("old", "main").replaceSubtree("/", copy(old.getDeep("/"), test.last.root()));
+            model.replaceSubtree("/", copy(test.root.getDeep("/"), test.last.root()));
             MergeChoice choice = test.random.nextBoolean() ? MergeChoice.OURS : MergeChoice.THEIRS;
             String into = catchesUp ? "old" : "main";
             String from = catchesUp ? "main" : "old";
@@ -379,7 +379,7 @@ class MigrationPropertiesTest {
             assertThat(merged.revision())
                     .isEqualTo(
                             model.branch(into).merge(from, conflict -> choice).revision());
-            assertThat(test.root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(test.root).faults()).isEmpty();
         }
     }
 
@@ -412,12 +412,12 @@ class MigrationPropertiesTest {
     void convertingOnlyTheNewerCommitsGivesTheSameStateAndCounts(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             for (Migration migration : test.chain) {
-                PreparedMigration early = test.root.prepareMigration(migration, nodes -> {});
+                Migration.Prepared early = test.root.prepareMigration(migration, nodes -> {});
                 Map<String, Long> _ = early.lostValues();
                 test.edit(test.root);
                 Message content = test.root.getDeep("/");
 
-                PreparedMigration late = test.root.prepareMigration(migration, nodes -> {});
+                Migration.Prepared late = test.root.prepareMigration(migration, nodes -> {});
                 assertThat(early.lostValues()).isEqualTo(late.lostValues());
                 assertThat(early.convertedValues()).isEqualTo(late.convertedValues());
                 RevisionId made = early.submit().commit().revision();

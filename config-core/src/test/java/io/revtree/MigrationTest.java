@@ -41,7 +41,7 @@ class MigrationTest extends MigratedTrees {
     void valuesAreLostOnlyIfTheirFieldsAreDroppedByName() {
         Migration some =
                 Migration.to(schema("-legacy", "-metric", "-spares", "-unused")).drop("Route.metric");
-        PreparedMigration prepared = root.prepareMigration(some, nodes -> {});
+        Migration.Prepared prepared = root.prepareMigration(some, nodes -> {});
 
         assertThat(prepared.lostValues())
                 .containsExactly(
@@ -274,7 +274,7 @@ class MigrationTest extends MigratedTrees {
     @Test
     void aValueThatIsSetMeanwhileRefusesAMigrationWhichDoesNotDropIt() {
         ConfigRoot other = program(FIRST);
-        PreparedMigration migration = root.prepareMigration(Migration.to(schema("-unused")), nodes -> {});
+        Migration.Prepared migration = root.prepareMigration(Migration.to(schema("-unused")), nodes -> {});
         store.before(Call.PUBLISH, 1, () -> other.setField("/devs/c", "unused", "now"));
 
         assertThatThrownBy(migration::submit).hasMessageContaining("t.Dev.unused has 1, as in /devs/c");
@@ -326,7 +326,7 @@ class MigrationTest extends MigratedTrees {
                 }
                 try (ConfigRoot next = ConfigRoot.load(engine)) {
                     seen.add(text(next, "/"));
-                    assertThat(next.verify().faults()).isEmpty();
+                    assertThat(Maintenance.verify(next).faults()).isEmpty();
                     next.migrate(migration);
                     assertThat(text(next, "/")).isEqualTo(after);
                 }
@@ -371,7 +371,7 @@ class MigrationTest extends MigratedTrees {
     void aCopyKeepsTheMigrations() {
         root.migrate(dropping("legacy"));
         try (KvStore copy = Sample.store()) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             try (ConfigRoot older = ConfigRoot.builder(copy, FIRST).load()) {
                 assertThatThrownBy(() -> older.setField("/devs/a", "legacy", "z"))
                         .hasMessageContaining("a migration has removed");

@@ -103,7 +103,7 @@ class MovedNamesTest {
 
         try (ConfigRoot older = ConfigRoot.builder(store, first).load()) {
             assertThat(older.log()).hasSize(3);
-            assertThat(older.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(older).faults()).isEmpty();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
@@ -295,7 +296,7 @@ class NamedMigrationTest extends MigratedTrees {
         root.migrate(dropping("team").map("legacy", "x", "y"));
         root.prune(Retention.lastCommits(1));
         KvStore backup = Sample.store();
-        ConfigRoot.copy(store, backup);
+        Maintenance.copy(store, backup, progress -> {});
 
         assertThat(names(closing(ConfigRoot.load(backup)))).containsExactly("empty");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DynamicMessage;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Note;
 import io.revtree.sample.Voltha;
@@ -50,7 +51,7 @@ class OpeningTest {
         try (KvStore store = Sample.store();
                 ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
             assertThatThrownBy(() -> ConfigRoot.create(store, Sample.base()))
-                    .isInstanceOf(TreeExistsException.class)
+                    .isInstanceOf(ConfigException.class)
                     .hasMessageContaining("already");
             assertThat(root.log()).hasSize(1);
         }
@@ -101,7 +102,7 @@ class OpeningTest {
                 assertThat(root.log()).hasSize(1);
             }
             FaultyStore late = store.before(Call.READ_REF, 1, () -> {});
-            assertThatThrownBy(() -> ConfigRoot.create(late, Sample.base())).isInstanceOf(TreeExistsException.class);
+            assertThatThrownBy(() -> ConfigRoot.create(late, Sample.base())).isInstanceOf(ConfigException.class);
         }
     }
 
@@ -114,7 +115,7 @@ class OpeningTest {
                     Call.PUBLISH,
                     1,
                     () -> ConfigRoot.create(other, Sample.base()).close());
-            assertThatThrownBy(() -> ConfigRoot.create(store, Sample.base())).isInstanceOf(TreeExistsException.class);
+            assertThatThrownBy(() -> ConfigRoot.create(store, Sample.base())).isInstanceOf(ConfigException.class);
         }
     }
 

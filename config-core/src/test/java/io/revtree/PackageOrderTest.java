@@ -25,6 +25,7 @@ class PackageOrderTest {
             "io.revtree.internal.util.diff3",
             "io.revtree.internal.util.collection",
             "values and faults",
+            "io.revtree.internal.fault",
             "io.revtree.status",
             "io.revtree.folder",
             "io.revtree.spi",
@@ -90,15 +91,14 @@ class PackageOrderTest {
             "front door");
 
     private static final Set<String> FRONT_DOOR = Set.of(
+            "BranchListeners",
             "CheckedPath",
             "CommitCheck",
-            "CommitGuard",
             "CommitOptions",
             "Region",
             "ConfigBranch",
             "ConfigDiff",
             "ConfigEvent",
-            "ConfigListener",
             "ConfigProxy",
             "Committed",
             "ConfigRoot",
@@ -106,12 +106,12 @@ class PackageOrderTest {
             "ConfigTransaction",
             "ConflictChoices",
             "CoreBridge",
+            "DamageTranslatingStream",
             "EffectiveReads",
             "GuardedChange",
-            "FilePatterns",
             "JsonPatch",
+            "Maintenance",
             "Migration",
-            "PreparedMigration",
             "ProposedCommit",
             "Resync",
             "RetriedTransaction",
@@ -120,11 +120,12 @@ class PackageOrderTest {
             "Schema",
             "ScheduledPruning",
             "Skipped",
-            "StaleReadWarning",
+            "SnapshotHistory",
             "StartupMigrations",
             "TreeEditor",
+            "TreeView",
+            "TypedChanges",
             "TypedEvent",
-            "TypedListener",
             "AbstractConfigView");
 
     /** Classes of {@code io.revtree} that stand beside the cipher which they use. */
@@ -152,6 +153,9 @@ class PackageOrderTest {
         }
         if (!type.getPackageName().equals("io.revtree")) {
             return type.getPackageName();
+        }
+        if (type.isRecord() && type.getName().matches("io\\.revtree\\.(Maintenance\\$.*|.*\\$LeafOrigin)")) {
+            return "values and faults";
         }
         JavaClass outer = type;
         while (outer.getEnclosingClass().isPresent()) {

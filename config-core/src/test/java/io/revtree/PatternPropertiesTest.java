@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.revtree.internal.bridge.FilePatterns;
 import io.revtree.internal.tree.diff.PatternScope;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.path.Tree;
@@ -153,7 +154,7 @@ class PatternPropertiesTest {
     private ConfigSnapshot fill() throws TextFormat.ParseException {
         Message.Builder tree = DynamicMessage.newBuilder(root.head().schema().root());
         TextFormat.merge(content, tree);
-        root.put("/", tree.build());
+        root.replaceSubtree("/", tree.build());
         return root.head();
     }
 
@@ -194,6 +195,19 @@ class PatternPropertiesTest {
         return nodes.stream().filter(test).map(ModelPath::text).toList();
     }
 
+    /** Returns whether a call refuses its pattern, which it may only do with one that matches no node. */
+    private boolean isRefused(String pattern, Runnable call) {
+        try {
+            call.run();
+            return false;
+        } catch (NodeNotFoundException mistake) {
+            assertThat(paths(node -> node.matches(pattern)))
+                    .as("%s, seed %d", pattern, SEED)
+                    .isEmpty();
+            return true;
+        }
+    }
+
     /** Returns the paths of the matching changes. A container without keys changes as a whole. */
     private List<String> changed(String pattern) {
         return nodes.stream()
@@ -215,6 +229,9 @@ class PatternPropertiesTest {
         for (int round = 0; round < ROUNDS; round++) {
             String pattern = pattern();
             int start = random.nextInt(nodes.size());
+            if (isRefused(pattern, () -> tree.find(pattern).close())) {
+                continue;
+            }
             assertThat(tree.find(pattern).map(FoundNode::path))
                     .as("%s, seed %d", pattern, SEED)
                     .isEqualTo(paths(node -> node.matches(pattern)));
@@ -230,7 +247,9 @@ class PatternPropertiesTest {
         ConfigDiff diff = root.diff("main~1", "main");
         for (int round = 0; round < ROUNDS; round++) {
             String pattern = pattern();
-            assertSamePaths(pattern, diff.changes(pattern).stream().map(ConfigChange::path), changed(pattern));
+            if (!isRefused(pattern, () -> diff.changes(pattern))) {
+                assertSamePaths(pattern, diff.changes(pattern).stream().map(ConfigChange::path), changed(pattern));
+            }
         }
     }
 

@@ -53,9 +53,13 @@ class PreviewTest {
         ConfigPreview merge = root.previewMerge("topic");
         assertThat(paths(merge)).containsExactly("UPDATE /adapters/1", "REMOVE /adapters/4");
         assertThat(merge.conflicts()).isEmpty();
-        assertThat(root.previewMerge("topic", "main")).isEqualTo(merge);
-        assertThat(paths(root.previewCherryPick("topic"))).containsExactly("REMOVE /adapters/4");
-        assertThat(paths(root.previewRevert("main"))).containsExactly("UPDATE /adapters/2");
+        assertThat(root.branch("main").previewMerge("topic")).isEqualTo(merge);
+        assertThat(paths(root.prepareCherryPick("topic", conflict -> MergeChoice.LEAVE)
+                        .preview()))
+                .containsExactly("REMOVE /adapters/4");
+        assertThat(paths(root.prepareRevert("main", conflict -> MergeChoice.LEAVE)
+                        .preview()))
+                .containsExactly("UPDATE /adapters/2");
 
         root.merge("topic");
         assertThat(root.diff("main~1", "main").changes()).isEqualTo(merge.changes());
@@ -74,8 +78,8 @@ class PreviewTest {
         Sample.set(root, "2", "2.0");
         Map<String, List<Byte>> before = refs();
         root.previewMerge("topic");
-        root.previewCherryPick("topic");
-        root.previewRevert("main");
+        root.prepareCherryPick("topic", conflict -> MergeChoice.LEAVE).preview();
+        root.prepareRevert("main", conflict -> MergeChoice.LEAVE).preview();
         assertThat(refs()).isEqualTo(before);
     }
 
@@ -89,7 +93,8 @@ class PreviewTest {
         assertThat(paths(preview)).containsExactly("UPDATE /adapters/2");
         assertThat(preview.conflicts()).extracting(Conflict::path).containsExactly("/adapters/1");
 
-        ConfigPreview decided = root.previewMerge("topic", conflict -> MergeChoice.THEIRS);
+        ConfigPreview decided =
+                root.prepareMerge("topic", conflict -> MergeChoice.THEIRS).preview();
         assertThat(paths(decided)).containsExactly("UPDATE /adapters/1", "UPDATE /adapters/2");
         assertThat(decided.conflicts()).isEmpty();
     }

@@ -56,7 +56,7 @@ class ProgramsAcrossMigrationsTest extends MigratedTrees {
         program.update("/devs/b", dev(newer, "{id: b, note: early}"));
         assertThat(text(root.refresh(), "/devs/b")).contains("legacy:y");
 
-        PreparedMigration migration = program.prepareMigration(dropping("legacy", "spares"), nodes -> {});
+        Migration.Prepared migration = program.prepareMigration(dropping("legacy", "spares"), nodes -> {});
         assertThat(migration.lostValues()).containsEntry("t.Root.spares", 2L);
         migration.submit();
 
@@ -97,12 +97,14 @@ class ProgramsAcrossMigrationsTest extends MigratedTrees {
     }
 
     @Test
-    void anOlderProgramStillReadsItsOldValuesAfterAConversion() {
+    void anOlderProgramReadsNoOutdatedValuesAfterAConversion() {
         ConfigRoot older = program(FIRST);
         root.migrate(Migration.to(FIRST).map("legacy", "y", "z"));
 
         assertThatThrownBy(older::refresh).isInstanceOf(SchemaMismatchException.class);
         assertThatThrownBy(() -> older.setField("/devs/b", "note", "late")).isInstanceOf(SchemaMismatchException.class);
-        assertThat(text(older, "/devs/b")).isEqualTo("{id:b,note:n,legacy:y}");
+        assertThatThrownBy(() -> older.get("/devs/b"))
+                .isInstanceOf(SchemaMismatchException.class)
+                .hasMessageContaining("new schema");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.tree.path.Tree;
@@ -27,7 +28,7 @@ class ProposalRecordsTest {
 
     private final KvStore store = KvStores.open("memory:" + UUID.randomUUID());
     private final ConfigRoot root = ConfigRoot.create(store, Empty.getDefaultInstance());
-    private final ProposalRecords records = root.proposalRecords();
+    private final ProposalRecords records = Bridge.CORE.proposalRecords(root);
 
     @AfterEach
     void close() {
@@ -62,10 +63,10 @@ class ProposalRecordsTest {
                 .commit(tree -> tree);
 
         try (ConfigRoot later = ConfigRoot.load(store)) {
-            assertThat(later.verify().faults()).isEmpty();
-            assertThat(later.proposalRecords().list()).containsExactly(entry);
-            later.proposalRecords().approve(entry, approval(1, "first"));
-            assertThat(later.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(later).faults()).isEmpty();
+            assertThat(Bridge.CORE.proposalRecords(later).list()).containsExactly(entry);
+            Bridge.CORE.proposalRecords(later).approve(entry, approval(1, "first"));
+            assertThat(Maintenance.verify(later).faults()).isEmpty();
         }
         assertThat(requireNonNull(records.find(entry.getId())).getApprovalsList())
                 .extracting(Approval::getApprover)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.revtree.internal.fault.KeyChangeException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.Flow;
@@ -187,7 +188,7 @@ class ReadHooksTest {
         assertThat(device.getProbesCount()).isEqualTo(1);
         assertThat(device.getTelemetry().getCpuLoad()).isEqualTo(0.5);
         root.put("/devices/d", device);
-        root.put("/", root.getDeep("/"));
+        root.replaceSubtree("/", root.getDeep("/"));
         assertThat(root.head().commit()).isEqualTo(head);
     }
 

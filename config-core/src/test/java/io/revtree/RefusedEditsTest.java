@@ -2,6 +2,7 @@ package io.revtree;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.KeyChangeException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.LogicalPort;
 import io.revtree.store.KvStore;

@@ -61,8 +61,8 @@ class RegionPropertiesTest {
                 String before = root.head().toString();
                 String modelBefore = model.head().toString();
                 Voltha next = edited(root.get("/", -1, Voltha.class), random);
-                root.put("/", next);
-                model.put("/", visible(next, patterns));
+                root.replaceSubtree("/", next);
+                model.replaceSubtree("/", visible(next, patterns));
 
                 ConfigSnapshot state = root.head().within(region);
                 assertSameReads(state, model.head());
@@ -103,12 +103,12 @@ class RegionPropertiesTest {
             Region region = root.head().region(patterns);
             ConfigBranch partial = root.with(CommitOptions.standard().guardedBy(new TestGuard(region, Region.ALL)));
 
-            partial.transactVoid(edit -> edit.put("/", visible(first, patterns)));
+            partial.transactVoid(edit -> edit.replaceSubtree("/", visible(first, patterns)));
             assertThat(root.head().commit().sequence()).isZero();
 
             Voltha wanted = visible(tree(random), patterns);
             assertThat(root.head().within(region).firstHidden("/", wanted)).isNull();
-            partial.transactVoid(edit -> edit.put("/", wanted));
+            partial.transactVoid(edit -> edit.replaceSubtree("/", wanted));
             assertThat(root.head().within(region).get("/", -1)).isEqualTo(wanted);
             assertOnlyVisibleChanges(root, root.head().commit().sequence(), patterns);
 

@@ -95,7 +95,7 @@ class RestoreInListsTest {
 
         root.restore("/", "old");
         root.tag("old");
-        root.put("/", region(""));
+        root.replaceSubtree("/", region(""));
         restores(0, "a");
         restores(3, "a d");
         restores(1, "a b d");
@@ -103,7 +103,7 @@ class RestoreInListsTest {
 
     @Test
     void anElementWhoseEqualNeighbourMayHaveTakenItsPlaceIsRefused() {
-        root.put("/", region("", "x", "x", "y"));
+        root.replaceSubtree("/", region("", "x", "x", "y"));
         root.remove("/regions/0");
         isRefused("/regions/0", "/regions");
     }
@@ -126,14 +126,14 @@ class RestoreInListsTest {
         isRefused("/regions/2", "/regions");
         for (String names : List.of("x a b c", "c b a", "b c x", "B c")) {
             root.restore("/", "old");
-            root.put("/", region("", names.split(" ", -1)));
+            root.replaceSubtree("/", region("", names.split(" ", -1)));
             isRefused("/regions/0", "/regions");
         }
     }
 
     @Test
     void anElementThatWasPushedBehindTheOldEndIsNotRemoved() {
-        root.put("/", region("", "x", "a", "b", "c"));
+        root.replaceSubtree("/", region("", "x", "a", "b", "c"));
         isRefused("/regions/3", "/regions");
     }
 
@@ -173,7 +173,7 @@ class RestoreInListsTest {
     void noOtherElementIsEverLostOrChanged() {
         for (int seed = FIRST_SEED; seed < FIRST_SEED + 200; seed++) {
             Random random = new Random(seed);
-            root.put("/", region("", "a", "b", "c"));
+            root.replaceSubtree("/", region("", "a", "b", "c"));
             String old = root.head().commit().id().toString();
             for (char added = 'd'; added < 'e' + seed % 4; added++) {
                 editAtRandom(random, added);

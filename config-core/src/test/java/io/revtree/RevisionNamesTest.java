@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.KvStore;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;

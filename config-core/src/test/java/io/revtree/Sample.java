@@ -10,6 +10,7 @@ import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /** Tree for many tests. */
 final class Sample {
@@ -74,5 +75,10 @@ final class Sample {
     /** Opens a new store in memory. */
     static KvStore store() {
         return KvStores.open("memory:");
+    }
+
+    /** Runs a call in another thread, which is outside the function of this thread's transaction, and waits for it. */
+    static void elsewhere(Runnable call) {
+        CompletableFuture.runAsync(call, Thread::startVirtualThread).join();
     }
 }

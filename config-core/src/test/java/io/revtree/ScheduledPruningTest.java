@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Maintenance.Collected;
 import io.revtree.store.KvStore;
 import java.time.Duration;
 import java.time.Instant;

@@ -144,8 +144,8 @@ class SchemaGrowthPropertiesTest {
                 return;
             }
             told.add("at once:");
-            ConfigTransaction mine = one.root().begin();
-            ConfigTransaction theirs = other.root().begin();
+            ConfigTransaction mine = one.root().begin(one.root().name());
+            ConfigTransaction theirs = other.root().begin(other.root().name());
             mine.update(NODE, edited(one, mine.get(NODE), field));
             theirs.update(NODE, edited(other, theirs.get(NODE), another));
             mine.commit();

@@ -228,7 +228,7 @@ class SchemaGrowthTest {
         assertSound();
         try (ConfigRoot root = ConfigRoot.builder(store, packed).load()) {
             RevisionId before = root.head().revision();
-            root.put("/", root.getDeep("/"));
+            root.replaceSubtree("/", root.getDeep("/"));
             assertThat(root.head().revision()).isEqualTo(before);
         }
     }
@@ -273,7 +273,7 @@ class SchemaGrowthTest {
 
         try (ConfigRoot root = ConfigRoot.builder(store, older).load()) {
             Message given = DynamicMessage.parseFrom(older.root(), passedOn);
-            assertThatThrownBy(() -> root.put("/", given))
+            assertThatThrownBy(() -> root.replaceSubtree("/", given))
                     .isInstanceOf(TypeMismatchException.class)
                     .hasMessageContaining("field 2");
         }
@@ -295,7 +295,7 @@ class SchemaGrowthTest {
         create(older, "name: 'n'");
         ByteString passedOn = message(newer, "name: 'm' ports { id: 'b' }").toByteString();
         try (ConfigRoot root = ConfigRoot.builder(store, older).load()) {
-            root.put("/", DynamicMessage.parseFrom(older.root(), passedOn));
+            root.replaceSubtree("/", DynamicMessage.parseFrom(older.root(), passedOn));
         }
 
         try (ConfigRoot root = ConfigRoot.builder(store, newer).load()) {
@@ -304,7 +304,7 @@ class SchemaGrowthTest {
                 root.branch("lab", "main").update("/", message(newer, "name: 'o'"));
                 assertThat(log.text()).contains("this update drops the children in field");
             }
-            root.put("/", root.getDeep("/"));
+            root.replaceSubtree("/", root.getDeep("/"));
             assertThat(root.exists("/ports/b")).isTrue();
             root.update("/", message(newer, "name: 'o'"));
         }

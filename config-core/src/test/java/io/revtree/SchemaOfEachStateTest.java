@@ -187,18 +187,19 @@ class SchemaOfEachStateTest {
                 svc(known, "{'limits':{'cpu':3}}"),
                 FieldMask.newBuilder().addPaths("limits").build());
         root.put("/svcs/a", svc(FIRST, "{'id':'a','limits':{'cpu':3}}"));
-        root.put("/", new JsonCodec(known.root()).read("{\"svcs\":[{\"id\":\"a\",\"limits\":{}}]}", known.root()));
+        root.replaceSubtree(
+                "/", new JsonCodec(known.root()).read("{\"svcs\":[{\"id\":\"a\",\"limits\":{}}]}", known.root()));
 
         assertThat(json(root.getDeep("/svcs/a")))
                 .isEqualTo("{'id':'a','limits':{'mem':2},'owner':'ops','ports':[{'no':80}]}");
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test
     void aMessageOfTheNewerSchemaReplacesEverything() {
         growOn("main");
 
-        root.put("/svcs/a", svc(SECOND, "{'id':'a'}"));
+        root.replaceSubtree("/svcs/a", svc(SECOND, "{'id':'a'}"));
 
         assertThat(json(root.getDeep("/svcs/a"))).isEqualTo("{'id':'a'}");
     }
@@ -216,7 +217,7 @@ class SchemaOfEachStateTest {
 
         assertThat(json(root.getDeep("/svcs/a"))).contains("'n':2", "'owner':'ops'", "'ports':[{'no':80}]");
         assertThat(root.count("/svcs")).isEqualTo(3001);
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test
@@ -244,7 +245,7 @@ class SchemaOfEachStateTest {
         root.restore("/svcs/a/ports", "first");
 
         assertThat(json(root.getDeep("/svcs/a"))).isEqualTo("{'id':'a','n':1,'limits':{'mem':2},'owner':'ops'}");
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test
@@ -274,7 +275,7 @@ class SchemaOfEachStateTest {
 
         assertThat(hooked).isNotEmpty().allMatch(after -> after.contains("'owner':'ops'"));
         assertThat(json(root.getDeep("/svcs/a"))).contains("'n':5", "'owner':'ops'", "'ports':[{'no':80}]");
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test
@@ -298,7 +299,7 @@ class SchemaOfEachStateTest {
 
         assertThat(root.count("/svcs")).isEqualTo(401);
         assertThat(root.exists("/svcs/a/ports/80")).isTrue();
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test

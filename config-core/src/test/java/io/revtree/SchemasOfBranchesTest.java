@@ -117,7 +117,9 @@ class SchemasOfBranchesTest {
         upgrade("other", newer);
         root.branch("other").add("/spares", item("hidden"));
 
-        assertThatThrownBy(() -> root.previewCherryPick("other")).hasMessageContaining("t.Root.spares");
+        assertThatThrownBy(() -> root.prepareCherryPick("other", conflict -> MergeChoice.LEAVE)
+                        .preview())
+                .hasMessageContaining("t.Root.spares");
         assertThatThrownBy(() -> root.restore("/", "other")).hasMessageContaining("t.Root.spares");
         try (ConfigTransaction transaction = root.begin()) {
             transaction.add("/items", item("own"));

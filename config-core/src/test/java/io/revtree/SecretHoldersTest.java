@@ -10,6 +10,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.stream.Stream;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DynamicMessage;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.proto.evolution.SecretChanges;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.List;
@@ -244,7 +246,7 @@ class SecretVersionsTest {
                         "~ field t.Login.password = 2: secret is off; was on [may weaken a rule or a secret]",
                         "~ message t.Root: sealing_key is %s; was %s [may weaken a rule or a secret]"
                                 .formatted(Keyring.idOf("two"), Keyring.idOf("one")));
-        assertThat(older.secretChangesTo(older.upgradedTo(newer)))
+        assertThat(Bridge.secretChanges(older, older.upgradedTo(newer)))
                 .isEqualTo(new SecretChanges(List.of("p.Plugin.url"), List.of("t.Login.password"), true));
     }
 

@@ -113,10 +113,10 @@ class SerializableTest {
                 call(
                         "put of the same node",
                         "a.id a.root port +port -a",
-                        tx -> tx.put(DEVICE, BASE.getLogicalDevices(0))),
+                        tx -> tx.replaceSubtree(DEVICE, BASE.getLogicalDevices(0))),
                 call("restore", "a.id a.root port +port -a", tx -> tx.restore(DEVICE, "main")),
                 call("add", "+c", tx -> tx.add(all, device("c"))),
-                call("refused add", "-a +c", tx -> tx.add(all, device("a"))),
+                call("refused add", "-a", tx -> tx.add(all, device("a"))),
                 call("refused put", "+c", tx -> tx.put(all + "/c/ports/1", port("1"))),
                 call("refused edit", "+c", tx -> tx.edit(all + "/c", LogicalDevice.class, same -> same)),
                 call("refused remove", "+c", tx -> tx.remove(all + "/c")));

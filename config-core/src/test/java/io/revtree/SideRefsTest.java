@@ -3,6 +3,7 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Maintenance.CollectOptions;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
@@ -15,6 +16,8 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeCopier;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
@@ -111,12 +114,12 @@ class SideRefsTest {
 
         assertThat(root.branches()).containsOnlyKeys("main");
         assertThat(root.tags()).isEmpty();
-        assertThat(root.verify().whole().commits()).isEqualTo(1);
+        assertThat(Maintenance.verify(root).whole().commits()).isEqualTo(1);
         assertThat(root.previewPrune(NEWEST).kept()).isEqualTo(1);
         assertThat(root.landed(head(RECORDS).transaction())).isFalse();
         assertThatThrownBy(() -> root.branch("nowhere")).hasMessageEndingWith("there are main");
         side(store, RECORDS).delete();
-        assertThat(root.deletedBranches()).isEmpty();
+        assertThat(Maintenance.deletedBranches(root)).isEmpty();
     }
 
     @Test
@@ -168,9 +171,9 @@ class SideRefsTest {
 
         root.prune(NEWEST);
         root.collectGarbage();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
 
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
         assertThat(ConfigRoot.verify(other).faults()).isEmpty();
         assertThat(other.readRef("tags/~held")).isNotNull();
         assertThat(other.readBlobs(List.of(held))).hasSize(1);
@@ -192,9 +195,9 @@ class SideRefsTest {
         edit(2);
         root.prune(NEWEST);
         root.collectGarbage();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
 
-        assertThat(List.of(root.verify(), ConfigRoot.verify(other))).allSatisfy(found -> {
+        assertThat(List.of(Maintenance.verify(root), ConfigRoot.verify(other))).allSatisfy(found -> {
             assertThat(found.faults()).isEmpty();
             assertThat(found.harmless()).isEmpty();
         });
@@ -227,10 +230,10 @@ class SideRefsTest {
     @Test
     void damageOfABranchThatIsNotDerivedIsAFaultAndIsRepairedFromACopy() {
         write(RECORDS, 2);
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         lose(head(RECORDS).root());
 
-        assertThat(root.verify().isSound()).isFalse();
+        assertThat(Maintenance.verify(root).isSound()).isFalse();
         assertThatThrownBy(root::collectGarbage).isInstanceOf(CorruptObjectException.class);
         assertThat(ConfigRoot.repair(store, other).isSound()).isTrue();
         assertThat(records(store, RECORDS)).isEqualTo(2);
@@ -259,7 +262,7 @@ class SideRefsTest {
     void aCollectionDeletesADamagedIndexAndGoesOn() {
         withEachDamageOfTheIndex(users -> {
             try (ConfigRoot cold = ConfigRoot.load(store)) {
-                cold.collectGarbage(CollectOptions.standard().withDryRun(true));
+                Maintenance.collectGarbage(cold, CollectOptions.standard().withDryRun(true));
                 assertThat(store.readRef(INDEX_REF)).isNotNull();
                 cold.collectGarbage();
             }
@@ -272,7 +275,7 @@ class SideRefsTest {
     void aCopyLeavesADamagedIndexOut() {
         withEachDamageOfTheIndex(users -> {
             try (KvStore copy = Sample.store()) {
-                ConfigRoot.copy(store, copy);
+                Maintenance.copy(store, copy, progress -> {});
                 assertThat(copy.readRef(INDEX_REF)).isNull();
                 assertThat(ConfigRoot.verify(copy).faults()).isEmpty();
             }
@@ -282,7 +285,7 @@ class SideRefsTest {
     @Test
     void aDamagedIndexIsHarmlessAndARepairDeletesIt() {
         withEachDamageOfTheIndex(users -> {
-            Verification found = root.verify();
+            Verification found = Maintenance.verify(root);
             assertThat(found.isSound()).isTrue();
             assertThat(found.harmless()).singleElement().asString().contains(INDEX_REF);
             assertThat(store.readRef(INDEX_REF)).isNotNull();
@@ -308,7 +311,7 @@ class SideRefsTest {
     @Test
     void aRepairFromACopyDeletesOnlyADamagedIndexAndItsPreviewDoesNot() {
         write(INDEX, 2);
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         assertThat(ConfigRoot.repair(store, other).harmless()).isEmpty();
         lose(head(INDEX).root());
 
@@ -331,7 +334,7 @@ class SideRefsTest {
         }
 
         assertThat(records(store, INDEX)).isEqualTo(10);
-        assertThat(root.verify().harmless()).isEmpty();
+        assertThat(Maintenance.verify(root).harmless()).isEmpty();
     }
 
     @Test
@@ -346,7 +349,7 @@ class SideRefsTest {
         try (ConfigRoot collector = ConfigRoot.load(busy)) {
             collector.collectGarbage();
         }
-        ConfigRoot.copy(busy, other);
+        Maintenance.copy(busy, other, progress -> {});
 
         assertThat(records(store, INDEX)).isEqualTo(written);
         assertThat(records(other, INDEX)).isEqualTo(written);
@@ -355,13 +358,13 @@ class SideRefsTest {
     @Test
     void aCopyDoesNotKeepTheSideRefsOfAnUnfinishedOne() {
         write(RECORDS, 1);
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         new RefWriter(other).delete("meta");
         new RefWriter(other).set(TreeCopier.REF, head("main").id().toBytes());
 
         try (KvStore first = Sample.store()) {
             VersionOne.create(first, Sample.note("1")).close();
-            ConfigRoot.copy(first, other);
+            Maintenance.copy(first, other, progress -> {});
         }
 
         assertThat(ConfigRoot.formatVersion(other)).isEqualTo(1);

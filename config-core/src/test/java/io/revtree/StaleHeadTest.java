@@ -28,8 +28,8 @@ class StaleHeadTest {
 
     private final String url = "memory:" + UUID.randomUUID();
     private final KvStore store = KvStores.open(url);
-    private final ConfigRoot other = ConfigRoot.create(store, Sample.base());
-    private final ConfigRoot root = ConfigRoot.load(store, Sample.base());
+    private final ConfigRoot other = ConfigRoot.builder(store).follow(false).create(Sample.base());
+    private final ConfigRoot root = ConfigRoot.builder(store).follow(false).load(Sample.base());
 
     @AfterEach
     void close() {
@@ -140,7 +140,7 @@ class StaleHeadTest {
     @Test
     void aProxyReadsTheNewestStateIfTheKnownOneWasCollected() {
         other.put("/adapters/1", Sample.large("1", "old"));
-        try (ConfigRoot cold = ConfigRoot.load(store, Sample.base());
+        try (ConfigRoot cold = ConfigRoot.builder(store).follow(false).load(Sample.base());
                 ConfigProxy proxy = cold.proxy("/")) {
             other.put("/adapters/1", Sample.large("1", "new"));
             other.prune(Retention.lastCommits(1).grace(Duration.ZERO));
@@ -160,7 +160,7 @@ class StaleHeadTest {
     @Test
     void anEditDoesNotReadTheHeadAndATransactionReadsItOnce() {
         try (FaultyStore counted = FaultyStore.over(KvStores.open(url), 1);
-                ConfigRoot writer = ConfigRoot.load(counted, Sample.base())) {
+                ConfigRoot writer = ConfigRoot.builder(counted).follow(false).load(Sample.base())) {
             long before = headReads(counted);
 
             writer.update("/adapters/1", Sample.adapter("1", "edit"));
@@ -180,7 +180,7 @@ class StaleHeadTest {
     @Test
     void aTransactionOutlastsAFailedReadOfTheHead() {
         try (FaultyStore faulty = FaultyStore.over(KvStores.open(url), 1);
-                ConfigRoot writer = ConfigRoot.load(faulty, Sample.base())) {
+                ConfigRoot writer = ConfigRoot.builder(faulty).follow(false).load(Sample.base())) {
             Sample.set(other, "1", "theirs");
             faulty.fail(Call.READ_REF, 1, FaultyStore.Fault.UNAVAILABLE);
 
@@ -213,7 +213,7 @@ class StaleHeadTest {
             }
         });
         ExecutorService thread = Executors.newSingleThreadExecutor();
-        try (ConfigRoot busy = ConfigRoot.load(slow, Sample.base())) {
+        try (ConfigRoot busy = ConfigRoot.builder(slow).follow(false).load(Sample.base())) {
             Future<?> commit = thread.submit(() -> busy.remove("/adapters/0"));
             assertThat(out.await(1, TimeUnit.MINUTES)).isTrue();
             other.remove("/adapters/1");
@@ -248,8 +248,8 @@ class StaleHeadTest {
     @Test
     void anUnchangedSmallTreeDoesNotBreakARequirement() {
         try (KvStore alone = Sample.store()) {
-            ConfigRoot.create(alone, version("1")).close();
-            try (ConfigRoot reader = ConfigRoot.load(alone, version("1"));
+            ConfigRoot.builder(alone).follow(false).create(version("1")).close();
+            try (ConfigRoot reader = ConfigRoot.builder(alone).follow(false).load(version("1"));
                     ConfigTransaction tx = reader.begin().require("/")) {
                 tx.update("/", version("3"));
                 reader.update("/", version("2"));

@@ -168,7 +168,8 @@ class TakingBackTest extends WaitingCommits {
                 ConfigRoot keeper = ConfigRoot.builder(shared, older)
                         .check((change, violations) -> {})
                         .load()) {
-            writer.with(ANNA).put("/", parsed(newer, "name: 'anna' items {id: '1' a: 'anna'} items {id: '2'}"));
+            writer.with(ANNA)
+                    .replaceSubtree("/", parsed(newer, "name: 'anna' items {id: '1' a: 'anna'} items {id: '2'}"));
             writer.setField("/items/1", "b", "bob");
 
             keeper.confirmations("anna").rollback(null);

@@ -1,5 +1,7 @@
 package io.revtree;
 
+import io.revtree.internal.bridge.CommitGuard;
+
 /** A guard that lets an author see one region and change another. */
 record TestGuard(Region visible, Region writable) implements CommitGuard {
 

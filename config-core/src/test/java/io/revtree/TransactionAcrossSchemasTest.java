@@ -97,7 +97,7 @@ class TransactionAcrossSchemasTest {
                 transaction.commit();
 
                 assertThat(root.count("/keyed/brought/added")).isEqualTo(1);
-                assertThat(root.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(root).faults()).isEmpty();
                 return root.head().revision();
             }
         }

@@ -187,7 +187,7 @@ class TransactionBaseTest {
             tx.require("/adapters/1", 0, tx.revision("/adapters/1", 0));
             Sample.set(tx, "2", "as 1 is " + Sample.version(tx, "1"));
             if (tries.incrementAndGet() <= 3) {
-                Sample.set(root, "1", "others " + tries);
+                Sample.elsewhere(() -> Sample.set(root, "1", "others " + tries));
             }
         });
         assertThat(Sample.version(root, "2")).isEqualTo("as 1 is others 3");

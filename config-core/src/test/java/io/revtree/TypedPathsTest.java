@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import io.revtree.internal.fault.NotAContainerException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Card;
 import io.revtree.sample.Device;

@@ -12,7 +12,6 @@ import io.revtree.sample.thirdparty.Cluster;
 import io.revtree.sample.thirdparty.Endpoint;
 import io.revtree.store.KvStore;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +45,23 @@ class TypedWatchTest {
         return Port.newBuilder().setPortNo(number).setLabel(label).build();
     }
 
-    private static <M extends Message> TypedChange<M> change(NodePath<M> path, @Nullable M before, @Nullable M after) {
-        return new TypedChange<>(path, Optional.ofNullable(before), Optional.ofNullable(after));
+    /** A change without its details. */
+    private record Seen(
+            NodePath<?> path,
+            @Nullable Message before,
+            @Nullable Message after) {}
+
+    private static <M extends Message> Seen change(NodePath<M> path, @Nullable M before, @Nullable M after) {
+        return new Seen(path, before, after);
+    }
+
+    private static List<Seen> seen(TypedEvent<?> event) {
+        return event.changes().stream()
+                .map(change -> new Seen(
+                        change.path(),
+                        change.before().orElse(null),
+                        change.after().orElse(null)))
+                .toList();
     }
 
     @Test
@@ -61,14 +75,14 @@ class TypedWatchTest {
 
         TypedEvent<Port> state = events.take();
         assertThat(state.isResync()).isTrue();
-        assertThat(state.changes()).containsExactly(change(PORTS.child(1), null, port(1, "")));
-        assertThat(events.take().changes())
+        assertThat(seen(state)).containsExactly(change(PORTS.child(1), null, port(1, "")));
+        assertThat(seen(events.take()))
                 .containsExactly(
                         change(PORTS.child(1), port(1, ""), port(1, "up")), change(PORTS.child(2), null, port(2, "")));
         TypedEvent<Port> removal = events.take();
         assertThat(removal.isResync()).isFalse();
         assertThat(removal.source().upTo()).isEqualTo(root.head().commit().id());
-        assertThat(removal.changes())
+        assertThat(seen(removal))
                 .containsExactly(
                         change(PORTS.child(1), port(1, "up"), null), change(PORTS.child(2), port(2, ""), null));
     }
@@ -81,22 +95,22 @@ class TypedWatchTest {
 
         Registration _ = root.watch(PORTS.child(1), seen, events::add);
 
-        assertThat(events.take().changes()).containsExactly(change(PORTS.child(1), port(1, ""), port(1, "up")));
+        assertThat(seen(events.take())).containsExactly(change(PORTS.child(1), port(1, ""), port(1, "up")));
     }
 
     @Test
-    void skippedCommitsAreChangesToo() {
-        Commit from = root.head().commit();
-        root.update(PORTS.child(1), port(1, "first"));
+    void skippedCommitsAreChangesToo() throws InterruptedException {
+        root.tag("seen");
+        for (int i = 0; i < 1_000; i++) {
+            root.update(PORTS.child(1), port(1, "label " + i));
+        }
         root.update(PORTS.child(1), port(1, "second"));
-        Skipped gap = new Skipped(
-                from, root.head().commit(), root.diff("main~2", "main").changes());
 
-        new TypedListener<>(root, ALL_PORTS, events::add).changed(gap);
+        Registration _ = root.watch(ALL_PORTS, root.at("seen").commit().id(), events::add);
 
-        assertThat(events)
-                .containsExactly(
-                        new TypedEvent<>(gap, List.of(change(PORTS.child(1), port(1, ""), port(1, "second")))));
+        TypedEvent<Port> gap = events.take();
+        assertThat(gap.source()).isInstanceOf(Skipped.class);
+        assertThat(seen(gap)).containsExactly(change(PORTS.child(1), port(1, ""), port(1, "second")));
     }
 
     @Test
@@ -106,8 +120,8 @@ class TypedWatchTest {
             Registration _ = device.watchState(ports.each(), events::add);
             device.add(ports, port(2, ""));
 
-            assertThat(events.take().changes()).containsExactly(change(ports.child(1), null, port(1, "")));
-            assertThat(events.take().changes()).containsExactly(change(ports.child(2), null, port(2, "")));
+            assertThat(seen(events.take())).containsExactly(change(ports.child(1), null, port(1, "")));
+            assertThat(seen(events.take())).containsExactly(change(ports.child(2), null, port(2, "")));
         }
     }
 
@@ -125,11 +139,11 @@ class TypedWatchTest {
         root.add(notes, b);
         root.remove(notes.child(0));
 
-        assertThat(all.take().changes()).containsExactly(change(notes.child(0), null, a));
-        assertThat(all.take().changes()).containsExactly(change(notes.child(1), null, b));
-        assertThat(all.take().changes()).containsExactly(change(notes.child(0), a, b), change(notes.child(1), b, null));
-        assertThat(second.take().changes()).containsExactly(change(notes.child(1), null, b));
-        assertThat(second.take().changes()).containsExactly(change(notes.child(1), b, null));
+        assertThat(seen(all.take())).containsExactly(change(notes.child(0), null, a));
+        assertThat(seen(all.take())).containsExactly(change(notes.child(1), null, b));
+        assertThat(seen(all.take())).containsExactly(change(notes.child(0), a, b), change(notes.child(1), b, null));
+        assertThat(seen(second.take())).containsExactly(change(notes.child(1), null, b));
+        assertThat(seen(second.take())).containsExactly(change(notes.child(1), b, null));
     }
 
     @Test
@@ -140,15 +154,15 @@ class TypedWatchTest {
                 .build();
         ContainerPath<Cluster> clusters = ContainerPath.of("/clusters", Cluster.class);
         Cluster own = Cluster.newBuilder().setName("a").build();
-        BlockingQueue<TypedEvent<Cluster>> seen = new LinkedBlockingQueue<>();
+        BlockingQueue<TypedEvent<Cluster>> heard = new LinkedBlockingQueue<>();
         try (KvStore other = Sample.store();
                 ConfigRoot tree = ConfigRoot.builder(other, schema).create(Bootstrap.getDefaultInstance())) {
-            Registration _ = tree.watch(clusters.each(), seen::add);
+            Registration _ = tree.watch(clusters.each(), heard::add);
             tree.add(
                     clusters,
                     own.toBuilder().addEndpoints(Endpoint.getDefaultInstance()).build());
 
-            assertThat(seen.take().changes()).containsExactly(change(clusters.child(0), null, own));
+            assertThat(seen(heard.take())).containsExactly(change(clusters.child(0), null, own));
             assertThatThrownBy(() -> tree.watch(clusters.each().each("endpoints", Endpoint.class), event -> {}))
                     .isInstanceOf(InvalidPathException.class)
                     .hasMessageContaining("changes as a whole");

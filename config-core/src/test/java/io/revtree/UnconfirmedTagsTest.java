@@ -24,8 +24,8 @@ class UnconfirmedTagsTest extends WaitingCommits {
         bob().rollback(takenBack);
         try (KvStore backup = Sample.store();
                 KvStore restored = Sample.store()) {
-            ConfigRoot.copy(store, backup);
-            ConfigRoot.copy(backup, restored);
+            Maintenance.copy(store, backup, progress -> {});
+            Maintenance.copy(backup, restored, progress -> {});
 
             ConfigRoot tree = open(ConfigRoot.builder(restored));
             assertThat(tree.tags()).containsOnlyKeys(tag(waiting));

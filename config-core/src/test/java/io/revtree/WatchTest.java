@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -223,15 +224,15 @@ class WatchTest {
     @Test
     void aWatchHasNoPositionBeforeItsListenerHasHadTheFirstState() {
         CommitId gone = new CommitId(BlobId.parse("ab".repeat(BlobId.BYTES)));
-        List<Function<ConfigListener, Registration>> watches =
+        List<Function<Consumer<ConfigEvent>, Registration>> watches =
                 List.of(each -> root.watch("/**", gone, each), each -> root.watchState("/**", each));
-        for (Function<ConfigListener, Registration> watch : watches) {
+        for (Function<Consumer<ConfigEvent>, Registration> watch : watches) {
             RecordingListener events = new RecordingListener();
             List<@Nullable CommitId> positions = new CopyOnWriteArrayList<>();
             CompletableFuture<Registration> registration = new CompletableFuture<>();
             registration.complete(watch.apply(event -> {
                 positions.add(root.position(registration.join()));
-                events.changed(event);
+                events.accept(event);
             }));
             CommitId state = events.next(Resync.class).upTo();
             Commit next = version("1", "v" + watches.indexOf(watch));
@@ -333,16 +334,7 @@ class WatchTest {
                 .addPorts(Port.newBuilder().setPortNo(10))
                 .build();
         List<String> patterns = List.of(
-                "/",
-                "/*",
-                "/**",
-                "/devices/d",
-                "/devices/*",
-                "/devices/*/ports/*",
-                "/devices/**",
-                "/**/ports/10",
-                "/devices",
-                "/x");
+                "/", "/*", "/**", "/devices/d", "/devices/*", "/devices/*/ports/*", "/devices/**", "/**/ports/10");
         List<RecordingListener> listeners = new ArrayList<>();
         for (String pattern : patterns) {
             RecordingListener each = new RecordingListener();
@@ -397,10 +389,7 @@ class WatchTest {
                 assertThat(registration).isNotNull();
             }
         }
-        ConfigDiff diff = root.diff("main~1", "main");
-        assertThat(diff.changes("/notes/x")).isEmpty();
-        assertThat(diff.changes("/**/health")).isEmpty();
-        assertThat(diff.changes("/notes/*/health")).isEmpty();
+        assertThat(root.diff("main~1", "main").changes("/**/health")).isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -103,16 +105,16 @@ class WatchThreadsTest {
     }
 
     /** Listener that blocks at its first event. */
-    private static final class SlowListener implements ConfigListener {
+    private static final class SlowListener implements Consumer<ConfigEvent> {
         private final CountDownLatch began = new CountDownLatch(1);
         private final CountDownLatch release = new CountDownLatch(1);
         private final RecordingListener then = new RecordingListener();
 
         @Override
-        public void changed(ConfigEvent event) {
+        public void accept(ConfigEvent event) {
             began.countDown();
             await(release);
-            then.changed(event);
+            then.accept(event);
         }
     }
 
@@ -175,7 +177,7 @@ class WatchThreadsTest {
         }));
         RecordingListener failing = new RecordingListener();
         root.watch("/adapters/3", event -> {
-            failing.changed(event);
+            failing.accept(event);
             throw new AssertionError("no");
         });
         root.watch("/adapters/*", listener);
@@ -253,7 +255,7 @@ class WatchThreadsTest {
             if (count < 10) {
                 version("1", String.valueOf(count + 1));
             }
-            listener.changed(event);
+            listener.accept(event);
         });
         version("1", "1");
         List<String> versions = new ArrayList<>();
@@ -271,7 +273,7 @@ class WatchThreadsTest {
         own.set(root.watch("/adapters/*", event -> {
             await(registered);
             own.get().close();
-            once.changed(event);
+            once.accept(event);
         }));
         registered.countDown();
         root.watch("/adapters/*", listener);
@@ -495,7 +497,7 @@ class WatchThreadsTest {
         root.watch("/adapters/*", event -> {
             thread.set(Thread.currentThread().getName());
             Thread.currentThread().interrupt();
-            listener.changed(event);
+            listener.accept(event);
         });
         for (int i = 0; i < 3; i++) {
             listener.upTo(version("1", "v" + i).id());
@@ -517,5 +519,25 @@ class WatchThreadsTest {
         Commit second = version("1", "b");
         assertThat(listener.next(Committed.class).commit()).isEqualTo(first);
         assertThat(listener.next(Committed.class).commit()).isEqualTo(second);
+    }
+
+    @Test
+    void manyBlockedListenersDelayNoOther() throws InterruptedException {
+        CountDownLatch called = new CountDownLatch(100);
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        try (KvStore memory = Sample.store();
+                ConfigRoot watched = ConfigRoot.create(memory, Sample.base())) {
+            for (int i = 0; i < 100; i++) {
+                Registration _ = watched.watch("/adapters/*", event -> {
+                    called.countDown();
+                    released.join();
+                });
+            }
+            Sample.set(watched, "1", "x");
+
+            boolean areAllCalled = called.await(1, TimeUnit.MINUTES);
+            released.complete(true);
+            assertThat(areAllCalled).isTrue();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.revtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DynamicMessage;
 import io.revtree.store.KvStore;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The log says why a listener will get no events. */
+/** A program from before a conversion says why it gets no further. */
 class WatchWarningsTest {
 
     private static final Schema OLD = schema("uint32");
@@ -34,21 +35,6 @@ class WatchWarningsTest {
     @AfterEach
     void close() {
         store.close();
-    }
-
-    @Test
-    void aMistypedPatternIsAcceptedWithAWarning() {
-        try (ConfigRoot root = ConfigRoot.builder(store, OLD).create(DynamicMessage.getDefaultInstance(OLD.root()));
-                CapturedLog log = new CapturedLog()) {
-            root.watch("/devices/none-yet", event -> {}).close();
-            root.watch("/device/a", event -> {}).close();
-            root.watch("/device/b", root.head().commit().id(), event -> {}).close();
-            root.watchState("/device/c", event -> {}).close();
-
-            assertThat(log.text())
-                    .contains("did you mean /devices/a?", "did you mean /devices/b?", "did you mean /devices/c?")
-                    .doesNotContain("none-yet");
-        }
     }
 
     @Test
@@ -72,7 +58,6 @@ class WatchWarningsTest {
             }
         };
         try (ConfigRoot old = ConfigRoot.builder(failing, OLD)
-                        .follow(true)
                         .pollInterval(Duration.ofMillis(10))
                         .observer(observer)
                         .create(DynamicMessage.getDefaultInstance(OLD.root()));
@@ -85,7 +70,7 @@ class WatchWarningsTest {
 
             assertThat(faults.poll(1, TimeUnit.MINUTES)).isInstanceOf(SchemaMismatchException.class);
             assertThat(log.text()).contains("cannot follow branch 'main'", "start it again with the new schema");
-            assertThat(old.count("/devices")).isZero();
+            assertThatThrownBy(() -> old.count("/devices")).isInstanceOf(SchemaMismatchException.class);
         }
     }
 }

@@ -10,6 +10,7 @@ import com.google.protobuf.DynamicMessage;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.internal.proto.descriptor.Annotations;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -331,12 +332,13 @@ class WaysToMergeTest {
         edit("main", schema());
         assertThatThrownBy(this::merge).hasMessageContaining("revtree upgrade");
         assertThatThrownBy(() -> edit("other", schema())).hasMessageContaining("revtree upgrade");
-        assertThatThrownBy(() -> ConfigRoot.copy(store, other)).hasMessageContaining("revtree upgrade");
+        assertThatThrownBy(() -> Maintenance.copy(store, other, progress -> {}))
+                .hasMessageContaining("revtree upgrade");
         assertThat(ConfigRoot.verify(store).faults()).singleElement().asString().contains("revtree upgrade");
 
         ConfigRoot.upgrade(store);
         merge();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         assertStored(true, Map.of(ROUTES, "name"));
         assertThat(ConfigRoot.verify(other).faults()).isEmpty();
     }

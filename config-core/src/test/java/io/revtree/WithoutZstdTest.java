@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
 import java.io.IOException;
@@ -61,7 +62,7 @@ class WithoutZstdTest {
                     ConfigRoot.builder(store).compress(compress).cacheBytes(0).open(Sample.base())) {
                 root.add("/adapters", Sample.large("large", "1"));
                 assertThat(root.getDeep("/", Voltha.class).getAdaptersList()).hasSize(6);
-                assertThat(root.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(root).faults()).isEmpty();
                 root.collectGarbage();
             }
         }
@@ -95,7 +96,7 @@ class WithoutZstdTest {
     @Test
     void aCompressedObjectIsNotTakenForDamage() {
         ConfigRoot.builder(store).compress(true).create(Sample.base()).close();
-        ConfigRoot.compress(store, false);
+        Maintenance.compress(store, false);
 
         assertRefused(false);
     }
@@ -103,7 +104,7 @@ class WithoutZstdTest {
     @Test
     void aCommitIsRefusedOnceCompressionIsOn() {
         ConfigRoot.create(store, Sample.base()).close();
-        ConfigRoot.compress(store, true);
+        Maintenance.compress(store, true);
 
         assertRefused(false);
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.refs.WriterQueueRef;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.KvStore;
 import java.time.Duration;
 import java.util.Objects;
@@ -44,7 +45,7 @@ class WriterQueueTest {
             writers.awaitQueue();
             assertThat(ConfigRoot.verify(store).faults()).isEmpty();
             writers.awaitQueue();
-            ConfigRoot.copy(store, other);
+            Maintenance.copy(store, other, progress -> {});
             writers.awaitQueue();
             root.prune(Retention.lastCommits(2).grace(Duration.ofHours(1)));
             writers.awaitQueue();

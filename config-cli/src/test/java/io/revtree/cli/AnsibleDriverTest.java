@@ -2,7 +2,7 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

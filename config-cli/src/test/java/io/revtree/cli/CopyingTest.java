@@ -3,6 +3,7 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.cli.command.StoreUrls;
 import io.revtree.internal.bridge.StoredRefs;
 import io.revtree.store.KvStore;
@@ -182,7 +183,7 @@ class CopyingTest {
         try (KvStore store = KvStores.open("rocksdb:" + cli.store());
                 KvStore copy = KvStores.open("memory:");
                 ConfigRoot root = ConfigRoot.load(store)) {
-            ConfigRoot.copy(store, copy, progress -> root.setField("/devices/olt-1", "vlan", 77));
+            Maintenance.copy(store, copy, progress -> root.setField("/devices/olt-1", "vlan", 77));
 
             assertThat(StoredRefs.branchesAhead(store, copy)).containsExactly("main");
         }

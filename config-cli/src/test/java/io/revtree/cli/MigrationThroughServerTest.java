@@ -3,6 +3,7 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Keyring;
+import io.revtree.Maintenance;
 import io.revtree.server.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,7 +145,7 @@ class MigrationThroughServerTest {
             Files.writeString(a, Files.readString(a) + "note: applied\n");
             done(anna, "apply %s", files);
             assertThat(done(anna, "get /devs/a --reveal").out()).contains("applied", "2000", "hunter2");
-            assertThat(served.root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(served.root).faults()).isEmpty();
         }
     }
 

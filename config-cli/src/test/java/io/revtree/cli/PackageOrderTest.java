@@ -59,6 +59,7 @@ class PackageOrderTest {
             "io.revtree.ConfigSnapshot",
             "io.revtree.ConfigDiff",
             "io.revtree.ConfigProxy",
+            "io.revtree.Maintenance",
             "io.revtree.store.KvStore",
             "io.revtree.store.KvStores",
             "io.revtree.service.root.RootService");
@@ -98,7 +99,7 @@ class PackageOrderTest {
 
     @Test
     void onlyCommandsThatNeedTheStoreUseTheLibraryPastTheService() {
-        assertThat(uses(type -> LIBRARY.contains(outermost(type))).stream()
+        assertThat(uses(type -> !type.isRecord() && LIBRARY.contains(outermost(type))).stream()
                         .map(Dependency::getOriginClass)
                         .filter(user -> !user.getPackageName().startsWith(CLI + ".admin"))
                         .map(PackageOrderTest::outermost))

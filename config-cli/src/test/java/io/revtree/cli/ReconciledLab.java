@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.Maintenance;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
@@ -100,7 +101,7 @@ abstract class ReconciledLab {
     void open(String url) {
         store = KvStores.open(url);
         try (KvStore first = KvStores.open("rocksdb:" + common.resolve("store") + "?readonly=true")) {
-            var _ = ConfigRoot.copy(first, store, progress -> {});
+            var _ = Maintenance.copy(first, store, progress -> {});
         }
         root = ConfigRoot.load(store);
         cli = new CommandLineRun(folder).with("REVTREE_STORE", url).with("PATH", System.getenv("PATH"));

@@ -3,6 +3,7 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.server.AccessFile;
@@ -136,10 +137,10 @@ class RevokedApprovalTest {
 
     /** Replaces the stored approval by another form of it. */
     private void rewriteApproval(Consumer<Approval.Builder> change) {
-        Entry entry = Objects.requireNonNull(root.proposalRecords().find(1));
+        Entry entry = Objects.requireNonNull(Bridge.CORE.proposalRecords(root).find(1));
         Approval.Builder approval = entry.getApprovals(0).toBuilder();
         change.accept(approval);
-        root.proposalRecords().approve(entry, approval.build());
+        Bridge.CORE.proposalRecords(root).approve(entry, approval.build());
     }
 
     @Test

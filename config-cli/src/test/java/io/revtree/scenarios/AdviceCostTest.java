@@ -3,8 +3,8 @@ package io.revtree.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigObserver;
+import io.revtree.ConfigObserver.StoreOperation;
 import io.revtree.ConfigRoot;
-import io.revtree.StoreOperation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;

@@ -1,7 +1,7 @@
 package io.revtree.simulation;
 
 import com.google.protobuf.Message;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;

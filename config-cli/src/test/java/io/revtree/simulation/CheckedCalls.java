@@ -3,7 +3,7 @@ package io.revtree.simulation;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.SchemaChange;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeService;

@@ -9,14 +9,16 @@ import com.google.protobuf.Value;
 import io.revtree.ConfigRoot;
 import io.revtree.FieldPath;
 import io.revtree.Keyring;
+import io.revtree.Maintenance;
 import io.revtree.Migration;
 import io.revtree.Region;
 import io.revtree.Retention;
 import io.revtree.Schema;
-import io.revtree.SealedText;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaSources;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.service.Proposals;
@@ -142,13 +144,14 @@ final class Installation implements AutoCloseable {
                         root.refresh().log().map(commit -> "commit https://page/commit/" + commit.id()),
                         root.confirmations().takenBack().stream()
                                 .map(each -> "rollback https://page/commit/" + each.commit()),
-                        root.proposalRecords().list().stream()
-                                .filter(each -> !root.proposalRecords()
+                        Bridge.CORE.proposalRecords(root).list().stream()
+                                .filter(each -> !Bridge.CORE
+                                        .proposalRecords(root)
                                         .comments()
                                         .on(each)
                                         .isEmpty())
                                 .map(each -> "comment https://page/proposals/" + each.getId()),
-                        root.proposalRecords().list().stream()
+                        Bridge.CORE.proposalRecords(root).list().stream()
                                 .map(each -> "proposal.opened https://page/proposals/" + each.getId()))
                 .flatMap(each -> each)
                 .toList();
@@ -318,7 +321,7 @@ final class Installation implements AutoCloseable {
 
     KvStore backup() {
         KvStore copy = KvStores.open("memory:");
-        ConfigRoot.copy(store, copy);
+        Maintenance.copy(store, copy, progress -> {});
         return copy;
     }
 

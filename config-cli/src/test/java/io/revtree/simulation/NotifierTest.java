@@ -13,6 +13,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Region;
 import io.revtree.Retention;
 import io.revtree.examples.access.Device;
@@ -73,6 +74,7 @@ class NotifierTest {
 
     private ConfigRoot open(KvStore on) {
         ConfigRoot opened = ConfigRoot.builder(on)
+                .follow(false)
                 .author("anna")
                 .clock(new SimulatedClock(
                         () -> Instant.parse("2030-01-01T00:00:00Z").plusNanos(scheduler.now())))
@@ -203,6 +205,7 @@ class NotifierTest {
 
             try (ConfigRoot other = ConfigRoot.builder(
                             store, root.head().schema().toBuilder().rules().build())
+                    .follow(false)
                     .load()) {
                 other.upgradeSchema("rules");
             }
@@ -232,6 +235,7 @@ class NotifierTest {
                             store,
                             SchemaWrite.builder(root.head().schema(), files.build(), null)
                                     .build())
+                    .follow(false)
                     .load()) {
                 other.upgradeSchema("zone");
                 other.remove("/devices/d1");
@@ -285,7 +289,7 @@ class NotifierTest {
             assertThat(ops.lines("kind", "title", "count"))
                     .containsExactly("commit commits were pruned, or the branch was replaced", "c598", "c599 1");
             assertThat(isFailing(notifier)).isFalse();
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
         });
     }
 
@@ -295,7 +299,8 @@ class NotifierTest {
             root.branch("old", "main");
             commit("lost");
             serve(COMMIT);
-            try (ConfigRoot other = ConfigRoot.builder(store).branch("old").load()) {
+            try (ConfigRoot other =
+                    ConfigRoot.builder(store).follow(false).branch("old").load()) {
                 other.deleteBranch("main");
                 ConfigBranch main = other.branch("main", "old");
                 pass(3);
@@ -489,7 +494,7 @@ class NotifierTest {
             serve(COMMIT).close();
             commit("before");
             KvStore copy = KvStores.open("memory:");
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             serve(copy, new EventReceiver("ops", Set.of(COMMIT), Region.ALL, ops));
             open(copy).remove("/devices/d1");
             pass(2);

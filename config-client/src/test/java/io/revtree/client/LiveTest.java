@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
-import io.revtree.SealedText;
 import io.revtree.client.mall.Defaults;
 import io.revtree.client.mall.Mall;
 import io.revtree.client.mall.Shop;
 import io.revtree.client.mall.Till;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.server.Role;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.revtree.folder;
 
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
-import io.revtree.InvalidNameException;
+import io.revtree.internal.fault.InvalidNameException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The content of a folder of files that mirrors a part of the tree. Immutable.
  *
  * @param name the name by which the tree remembers what the folder last applied
- * @param patterns the patterns of the nodes that have files, as {@link io.revtree.FilePatterns} reads them
+ * @param patterns the patterns of the nodes that have files, as {@link io.revtree.internal.bridge.FilePatterns} reads them
  * @param exported the commit from which the folder was last exported; null if it was written by hand
  * @param files the message of each file by the path of its node: the node, with all below it that has no file of its own
  * @param exportedPatterns the patterns of that export. Nodes of a pattern that was added by hand never had files
@@ -31,7 +31,7 @@ public record Folder(
     /**
      * Checks the name, and copies the collections.
      *
-     * @throws InvalidNameException if no folder can have the name
+     * @throws io.revtree.ConfigException if no folder can have the name
      */
     public Folder {
         checkName(name);
@@ -56,7 +56,7 @@ public record Folder(
      * Checks the name of a folder.
      *
      * @param name the name
-     * @throws InvalidNameException if no folder can have it
+     * @throws io.revtree.ConfigException if no folder can have it
      */
     public static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {

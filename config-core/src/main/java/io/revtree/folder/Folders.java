@@ -38,7 +38,7 @@ public interface Folders {
      * exported again.
      *
      * @param name the name of the folder
-     * @throws io.revtree.FolderException if the folder has no records
+     * @throws io.revtree.ConfigException if the folder has no records
      */
     void forget(String name);
 }

@@ -3,12 +3,12 @@ package io.revtree.proposal;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
-import io.revtree.LimitExceededException;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.proposal.Landings;
 import io.revtree.internal.workflow.proposal.ProposalComments;
@@ -131,7 +131,7 @@ public final class ProposalRecords implements Workflow {
      * Gives a proposal its number and time, and writes it. A draft also gets the name of a branch, which the caller creates before it
      * {@linkplain #open opens} or {@linkplain #discard discards} the draft.
      *
-     * @throws LimitExceededException if too many are open
+     * @throws io.revtree.ConfigException if too many are open
      */
     public Entry add(Entry proposal) {
         List<Entry> _ = list(); // dead drafts and landed proposals do not count
@@ -191,7 +191,7 @@ public final class ProposalRecords implements Workflow {
     /**
      * Adds an approval with the present time, in place of an earlier one of its approver.
      *
-     * @throws LimitExceededException if the change has too many, or the login is too large
+     * @throws io.revtree.ConfigException if the change has too many, or the login is too large
      */
     public @Nullable Entry approve(Entry entry, Approval given) {
         if (given.getLogin().getSerializedSize() > LOGIN_BYTES_MAX) {

@@ -28,7 +28,7 @@ public interface RuleCompiler {
      *
      * @param schema the schema
      * @return the rules by the type of node; a type without any may be absent
-     * @throws io.revtree.InvalidSchemaException if rules cannot be enforced, with a list of all
+     * @throws io.revtree.ConfigException if rules cannot be enforced, with a list of all
      */
     Map<String, NodeRules> compile(Source schema);
 }

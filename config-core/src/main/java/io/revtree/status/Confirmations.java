@@ -37,7 +37,7 @@ public interface Confirmations {
      * @param revision the commit, or null
      * @return its state, also after it has ended
      */
-    DeadlineStatus status(@Nullable String revision);
+    DeadlineStatus status(@Nullable CharSequence revision);
 
     /**
      * Lets a commit stay, also one whose time is over but that nobody has begun to roll back. Confirming again does nothing.
@@ -46,7 +46,7 @@ public interface Confirmations {
      * @return its new state; {@code CONFIRMING} with a problem if its merge commit could not be made yet
      * @throws DeadlineException of the kind {@code CONFLICT} if the commit is rolled back
      */
-    DeadlineStatus confirm(@Nullable String revision);
+    DeadlineStatus confirm(@Nullable CharSequence revision);
 
     /**
      * Moves a deadline, to at most a day after its commit.
@@ -57,7 +57,7 @@ public interface Confirmations {
      * @throws DeadlineException of the kind {@code CONFLICT} if the commit is decided, or its deadline cannot be later
      * @throws IllegalArgumentException if the time is not positive
      */
-    DeadlineStatus extend(@Nullable String revision, Duration more);
+    DeadlineStatus extend(@Nullable CharSequence revision, Duration more);
 
     /**
      * Rolls a commit back now. Doing so again does nothing.
@@ -67,7 +67,7 @@ public interface Confirmations {
      * @throws DeadlineException of the kind {@code CONFLICT} if the commit is confirmed
      * @throws io.revtree.RejectedChangeException if a before hook vetoes; keepers of deadlines then try again
      */
-    DeadlineStatus rollback(@Nullable String revision);
+    DeadlineStatus rollback(@Nullable CharSequence revision);
 
     /**
      * Does once what keepers of deadlines do all the time: rolls back overdue commits, confirms applied ones, and finishes the work

@@ -1,6 +1,6 @@
 package io.revtree.status;
 
-import io.revtree.ReconcilerException;
+import io.revtree.NodePath;
 import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The reconcilers of one tree, in whichever process they run. Answers compare the records in the store with the newest state of the
  * branch, so they are also right while no instance is running. Thread-safe.
  *
- * <p>Every method that takes a name throws {@link ReconcilerException} if there is no reconciler with it.
+ * <p>Every method that takes a name throws {@link io.revtree.ConfigException} if there is no reconciler with it.
  */
 public interface Reconcilers {
 
@@ -65,14 +65,36 @@ public interface Reconcilers {
     TargetStatus target(String name, String path);
 
     /**
+     * Does what {@link #target(String, String)} does, for a typed path.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a node
+     * @return the status; null if the node is not a target
+     */
+    default @Nullable TargetStatus target(String name, NodePath<?> path) {
+        return target(name, path.toString());
+    }
+
+    /**
      * Returns the difference between the applied state of a target and the newest one. Secrets are sealed.
      *
      * @param name the name of the reconciler
      * @param path the path of a target
      * @return the difference, which is empty for an applied target
-     * @throws ReconcilerException if the node is not a target
+     * @throws io.revtree.ConfigException if the node is not a target
      */
     Unsent unsent(String name, String path);
+
+    /**
+     * Does what {@link #unsent(String, String)} does, for a typed path.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a node
+     * @return the difference
+     */
+    default Unsent unsent(String name, NodePath<?> path) {
+        return unsent(name, path.toString());
+    }
 
     /**
      * Returns how far commits have arrived.
@@ -82,7 +104,7 @@ public interface Reconcilers {
      * @return one answer for each revision, in the same order
      * @throws io.revtree.RevisionNotFoundException if a revision does not exist
      */
-    List<Arrival> arrivals(String name, List<String> revisions);
+    List<Arrival> arrivals(String name, List<? extends CharSequence> revisions);
 
     /**
      * Waits until every target has been applied from a commit or a later one, or needs no call for it. An outage of the store does
@@ -96,9 +118,9 @@ public interface Reconcilers {
      * @throws StoreUnavailableException if the store does not answer when the time runs out
      * @throws InterruptedException if the thread is interrupted
      */
-    default Arrival await(String name, String revision, Duration timeout) throws InterruptedException {
+    default Arrival await(String name, CharSequence revision, Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
-        String commit = revision;
+        CharSequence commit = revision;
         for (long pauseMillis = 10; ; pauseMillis = Math.min(2 * pauseMillis, 500)) {
             long leftMillis = TimeUnit.MILLISECONDS.convert(timeout.minusNanos(System.nanoTime() - began));
             try {
@@ -109,7 +131,7 @@ public interface Reconcilers {
                         || leftMillis <= 0) {
                     return arrival;
                 }
-                commit = arrival.commit().toString();
+                commit = arrival.commit();
             } catch (StoreUnavailableException e) {
                 if (timeout.minusNanos(System.nanoTime() - began).compareTo(Duration.ZERO) <= 0) {
                     throw e;
@@ -126,9 +148,20 @@ public interface Reconcilers {
      * @param name the name of the reconciler
      * @param path the path of a target, or of a node or a container above targets
      * @return the number of these targets
-     * @throws ReconcilerException if there is no such target
+     * @throws io.revtree.ConfigException if there is no such target
      */
     long retry(String name, String path);
+
+    /**
+     * Does what {@link #retry(String, String)} does, for a typed path.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a node
+     * @return the number of targets
+     */
+    default long retry(String name, NodePath<?> path) {
+        return retry(name, path.toString());
+    }
 
     /**
      * Does the same for all targets that have failed, also in a check, or have drifted or were not reached.
@@ -144,9 +177,20 @@ public interface Reconcilers {
      * @param name the name of the reconciler
      * @param path the path of a removed target, or of a place above such targets
      * @return the number of these targets
-     * @throws ReconcilerException if there is none
+     * @throws io.revtree.ConfigException if there is none
      */
     long giveUp(String name, String path);
+
+    /**
+     * Does what {@link #giveUp(String, String)} does, for a typed path.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a node
+     * @return the number of targets
+     */
+    default long giveUp(String name, NodePath<?> path) {
+        return giveUp(name, path.toString());
+    }
 
     /**
      * Stops new calls until {@link #resume}. Open calls go on.
@@ -169,7 +213,7 @@ public interface Reconcilers {
      * @param name the name of the reconciler
      * @param rollout the {@linkplain Rollout#number number} of the roll-out
      * @param wave the {@linkplain Rollout#wave wave} that the caller has seen, so that no other one is passed by accident
-     * @throws ReconcilerException if that is not the present wave of an open roll-out
+     * @throws io.revtree.ConfigException if that is not the present wave of an open roll-out
      */
     void passWave(String name, long rollout, int wave);
 
@@ -178,7 +222,7 @@ public interface Reconcilers {
      *
      * @param name the name of the reconciler
      * @param author who stops them, for the status
-     * @throws ReconcilerException if no roll-out is open
+     * @throws io.revtree.ConfigException if no roll-out is open
      */
     void stopRollouts(String name, String author);
 
@@ -188,15 +232,26 @@ public interface Reconcilers {
      * @param name the name of the reconciler
      * @param path the path of a target, or of a place above targets; {@code /} also ends all roll-outs and their halts
      * @return the number of these targets, and the commits that they get
-     * @throws ReconcilerException if the reconciler has no waves, or there is no such target
+     * @throws io.revtree.ConfigException if the reconciler has no waves, or there is no such target
      */
     FreedTargets free(String name, String path);
+
+    /**
+     * Does what {@link #free(String, String)} does, for a typed path.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a node
+     * @return the targets and their commits
+     */
+    default FreedTargets free(String name, NodePath<?> path) {
+        return free(name, path.toString());
+    }
 
     /**
      * Deletes all records of a reconciler. The next one with this name calls every target, and knows of no removed one.
      *
      * @param name the name of the reconciler
-     * @throws ReconcilerException if an instance is running
+     * @throws io.revtree.ConfigException if an instance is running
      */
     void forget(String name);
 }

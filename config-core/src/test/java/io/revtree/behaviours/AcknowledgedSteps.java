@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Verification;
 import io.revtree.behaviours.Housekeeper.Step;
 import io.revtree.behaviours.HousekeeperProcess.Line;
@@ -106,7 +107,7 @@ final class AcknowledgedSteps {
                     .isIn(values);
         });
         found.values().forEach(commit -> checkTree(root, commit, when));
-        Verification verification = root.verify();
+        Verification verification = Maintenance.verify(root);
         assertThat(verification.isSound())
                 .as("%s after %s", verification.faults(), when)
                 .isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.NoTreeException;
 import io.revtree.sample.Note;
 import io.revtree.sample.Voltha;
@@ -69,12 +70,12 @@ class CompressedTreesTest extends TreeTestBase {
         Set<BlobId> after = compressed(store);
         assertThat(after).hasSizeGreaterThan(before);
 
-        ConfigRoot.compress(store, false);
+        Maintenance.compress(store, false);
         ConfigRoot root = restart();
         root.put("/notes/0", Note.newBuilder().setText("z".repeat(1_000)).build());
         assertThat(compressed(store)).isEqualTo(after);
 
-        ConfigRoot.compress(store, true);
+        Maintenance.compress(store, true);
         restart().put("/notes/0", Note.newBuilder().setText("u".repeat(1_000)).build());
         assertThat(compressed(store)).hasSizeGreaterThan(after.size());
         assertThat(ConfigRoot.verify(store).faults()).isEmpty();
@@ -84,10 +85,10 @@ class CompressedTreesTest extends TreeTestBase {
     @Test
     void compressedTreesCanBeCopiedAndRepaired() {
         ConfigRoot.builder(store).compress(true).create(tree()).close();
-        ConfigRoot.compress(store, false);
+        Maintenance.compress(store, false);
         restart().put("/notes/0", Note.newBuilder().setText("z".repeat(300_000)).build());
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             assertThat(compressed(copy)).isEqualTo(compressed(store)).isNotEmpty();
             lose(compressed(store));
 
@@ -139,6 +140,6 @@ class CompressedTreesTest extends TreeTestBase {
 
     @Test
     void compressionCannotBeSetWithoutATree() {
-        assertThatThrownBy(() -> ConfigRoot.compress(store, true)).isInstanceOf(NoTreeException.class);
+        assertThatThrownBy(() -> Maintenance.compress(store, true)).isInstanceOf(NoTreeException.class);
     }
 }

@@ -327,7 +327,7 @@ class ConcurrentTransactionsTest extends TreeTestBase {
                 .setState(HealthStatus.State.OVERLOADED)
                 .build();
         Consumer<ConfigTransaction> unset =
-                tx -> tx.put("/", BASE.toBuilder().clearHealth().build());
+                tx -> tx.replaceSubtree("/", BASE.toBuilder().clearHealth().build());
         secondConflicts(tx -> tx.update("/health", healthy), tx -> tx.update("/health", overloaded), "/health state");
         secondConflicts(unset, tx -> tx.update("/health", overloaded), "/health");
         oneLandsForBoth(unset);

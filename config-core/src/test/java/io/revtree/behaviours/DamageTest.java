@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
-import io.revtree.CorruptObjectException;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.Rounds;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
 import io.revtree.internal.commit.refs.HistoryCutsRef;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;
@@ -125,7 +124,7 @@ class DamageTest {
             assertThat(fault.object()).as(as).isEqualTo(lost.toString());
             assertThat(fault.commits()).as(as).isPositive();
         });
-        VerifyFault fault = found.faults().get(0);
+        Verification.Fault fault = found.faults().get(0);
         StoredObject object = new ObjectReader(whole, 0).read(lost);
         try (ConfigRoot root = ConfigRoot.load(damaged, Voltha.getDefaultInstance())) {
             int unreadable = 0;
@@ -238,7 +237,7 @@ class DamageTest {
                     List.of(TamperedStore.without(store, cuts), TamperedStore.with(store, cuts, bytes))) {
                 assertThat(ConfigRoot.verify(damaged).faults())
                         .as("seed %s", seed)
-                        .extracting(VerifyFault::problem)
+                        .extracting(Verification.Fault::problem)
                         .anySatisfy(problem -> assertThat(problem)
                                 .contains(cuts.toString(), "pruned commits cannot be told from missing ones"))
                         .anySatisfy(problem -> assertThat(problem).contains("it is a parent of"));
@@ -252,7 +251,8 @@ class DamageTest {
             List<Commit> log;
             try (ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance())) {
                 for (int i = 0; i < 300; i++) {
-                    root.put("/", Voltha.newBuilder().setVersion("v" + i).build());
+                    root.replaceSubtree(
+                            "/", Voltha.newBuilder().setVersion("v" + i).build());
                 }
                 log = root.log().toList();
             }
@@ -263,7 +263,7 @@ class DamageTest {
             Verification found = ConfigRoot.verify(store);
 
             assertThat(found.faults())
-                    .extracting(VerifyFault::object)
+                    .extracting(Verification.Fault::object)
                     .containsExactlyInAnyOrder(commit.toString(), older.toString());
             assertThat(found.faults())
                     .allSatisfy(fault -> assertThat(fault.commits()).isEqualTo(1));
@@ -275,11 +275,14 @@ class DamageTest {
         try (KvStore store = KvStores.open("memory:")) {
             List<CommitId> newest;
             try (ConfigRoot root = ConfigRoot.create(store, TreeTestBase.base())) {
-                for (int i = 0; i < VerifyFault.HARMED_MAX + 5; i++) {
-                    root.put("/", Voltha.newBuilder().setVersion("v" + i).build());
+                for (int i = 0; i < Verification.Fault.HARMED_MAX + 5; i++) {
+                    root.replaceSubtree(
+                            "/", Voltha.newBuilder().setVersion("v" + i).build());
                 }
-                newest =
-                        root.log().limit(VerifyFault.HARMED_MAX).map(Commit::id).toList();
+                newest = root.log()
+                        .limit(Verification.Fault.HARMED_MAX)
+                        .map(Commit::id)
+                        .toList();
             }
             BlobId schema =
                     new ObjectReader(store, 0).read(id(newest.get(0))).links().get(1);
@@ -287,7 +290,7 @@ class DamageTest {
 
             assertThat(ConfigRoot.verify(store).faults()).singleElement().satisfies(fault -> {
                 assertThat(fault.object()).isEqualTo(schema.toString());
-                assertThat(fault.commits()).isEqualTo(VerifyFault.HARMED_MAX + 6);
+                assertThat(fault.commits()).isEqualTo(Verification.Fault.HARMED_MAX + 6);
                 assertThat(fault.harmed()).isEqualTo(newest);
             });
         }

@@ -146,7 +146,7 @@ class EqualRevisionsTest {
                 ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance())) {
             reversed.getAdaptersList().forEach(adapter -> root.add("/adapters", adapter));
             root.put("/inventory", VOLTHA.getInventory());
-            root.put("/", VOLTHA);
+            root.replaceSubtree("/", VOLTHA);
             assertThat(root.head().revision()).isEqualTo(expected);
         }
     }

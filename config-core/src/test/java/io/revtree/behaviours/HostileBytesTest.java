@@ -3,18 +3,19 @@ package io.revtree.behaviours;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.revtree.CollectOptions;
 import io.revtree.Commit;
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
-import io.revtree.CorruptObjectException;
 import io.revtree.FoundNode;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.CollectOptions;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Rounds;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.refs.ExpiringRef;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.sample.Device;
@@ -212,7 +213,7 @@ class HostileBytesTest {
         assertThat(store.listRefs("").keySet()).contains("gc", "shallow").hasSizeGreaterThan(6);
         inPlaceOfRefs(tampered -> {
             try (ConfigRoot root = ConfigRoot.load(tampered, Voltha.getDefaultInstance())) {
-                root.collectGarbage(CollectOptions.standard().withDryRun(true));
+                Maintenance.collectGarbage(root, CollectOptions.standard().withDryRun(true));
                 root.previewPrune(Retention.latestAndTagged());
             }
         });

@@ -10,6 +10,7 @@ import io.revtree.ConfigView;
 import io.revtree.MergeConflictException;
 import io.revtree.sample.LogicalDevice;
 import io.revtree.sample.Voltha;
+import io.revtree.store.KvStores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The ten anomalies of the Hermitage suite, for each kind of transaction. The table has the rows 1 and 2, with the values 10 and 20. Each
  * scenario returns whether the transactions that committed show its anomaly.
  */
-class IsolationTest extends TreeTestBase {
+class IsolationTest {
 
     enum Level {
-        BEGIN("P4", "G2-item", "G2"),
-        TRANSACT("G2-item", "G2"),
+        BEGIN,
+        TRANSACT,
         SERIALIZABLE_BEGIN,
-        SERIALIZABLE_TRANSACT;
+        BEGIN_AT_A_REVISION("P4", "G2-item", "G2"),
+        TRANSACT_OF_A_MERGING_ROOT("G2-item", "G2");
 
         @SuppressWarnings("ImmutableEnumChecker") // made by List.of
         final List<String> anomalies;
@@ -60,14 +62,18 @@ class IsolationTest extends TreeTestBase {
     @ParameterizedTest
     @EnumSource
     void onlyTheDocumentedAnomaliesOccur(Level level) {
-        ConfigRoot root = create(Voltha.newBuilder()
-                .addLogicalDevices(row(1, 10))
-                .addLogicalDevices(row(2, 20))
-                .build());
+        ConfigRoot.Builder builder = ConfigRoot.builder(KvStores.open("memory:"));
+        ConfigRoot root = (level == Level.TRANSACT_OF_A_MERGING_ROOT ? builder.serializable(false) : builder)
+                .create(Voltha.newBuilder()
+                        .addLogicalDevices(row(1, 10))
+                        .addLogicalDevices(row(2, 20))
+                        .build());
         Stream<String> seen = SCENARIOS.entrySet().stream()
                 .filter(each -> each.getValue().test(new Table(root.branch(each.getKey(), "main"), level)))
                 .map(Map.Entry::getKey);
-        assertThat(seen).containsExactlyInAnyOrderElementsOf(level.anomalies);
+        try (root) {
+            assertThat(seen).containsExactlyInAnyOrderElementsOf(level.anomalies);
+        }
     }
 
     private static boolean writeCycle(Table table) {
@@ -184,14 +190,15 @@ class IsolationTest extends TreeTestBase {
     record Table(ConfigBranch branch, Level level) {
 
         Session begin() {
-            ConfigBranch target = level == Level.BEGIN || level == Level.TRANSACT
-                    ? branch
-                    : branch.with(CommitOptions.standard().serializable());
-            if (level == Level.TRANSACT || level == Level.SERIALIZABLE_TRANSACT) {
+            ConfigBranch target = level == Level.SERIALIZABLE_BEGIN
+                    ? branch.with(CommitOptions.standard().serializable())
+                    : branch;
+            if (level == Level.TRANSACT || level == Level.TRANSACT_OF_A_MERGING_ROOT) {
                 return new Session(target::transactVoid);
             }
             return new Session(function -> {
-                try (ConfigTransaction tx = target.begin()) {
+                try (ConfigTransaction tx =
+                        level == Level.BEGIN_AT_A_REVISION ? target.begin(target.name()) : target.begin()) {
                     function.accept(tx);
                     tx.commit();
                 }

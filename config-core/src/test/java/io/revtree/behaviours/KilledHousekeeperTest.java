@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.NoTreeException;
 import io.revtree.Rounds;
 import io.revtree.behaviours.Housekeeper.Step;
@@ -142,6 +143,6 @@ class KilledHousekeeperTest {
         long live = root.collectGarbage().live();
         assertThat(root.log().count()).as("commits in the log").isLessThanOrEqualTo(Housekeeper.KEPT + named);
         assertThat(live).as("objects that are kept").isLessThan(2_000);
-        assertThat(root.verify().isSound()).isTrue();
+        assertThat(Maintenance.verify(root).isSound()).isTrue();
     }
 }

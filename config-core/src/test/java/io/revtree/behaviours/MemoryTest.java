@@ -57,7 +57,7 @@ class MemoryTest extends TreeTestBase {
         Set<BlobId> before = blobs();
 
         root.update("/adapters/1", adapter("1"));
-        root.put("/", base());
+        root.replaceSubtree("/", base());
         root.transactVoid(transaction -> {
             transaction.add("/adapters", adapter("5"));
             transaction.remove("/adapters/5");

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.revtree.ChangeKind;
-import io.revtree.CollectionInterruptedException;
 import io.revtree.Commit;
 import io.revtree.CommitWithdrawnException;
+import io.revtree.ConfigException;
 import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
+import io.revtree.Maintenance;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.TransactionId;
@@ -82,7 +83,7 @@ class ProcessFaultsTest extends TreeTestBase {
             }
             assertThat(root.landed(failure.id)).as(failure.child).isEqualTo(isThere);
         });
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
         assertThat(add(root, "afterwards")).isTrue();
     }
 
@@ -213,11 +214,11 @@ class ProcessFaultsTest extends TreeTestBase {
         assertThat(fault.get()).isInstanceOf(StoreException.class).hasStackTraceContaining("closed");
 
         ConfigRoot again = restart();
-        assertThat(again.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(again).faults()).isEmpty();
         Commit last = changes(again, "afterwards");
         assertThat(clean(again)).isNull();
         assertThat(again.log().map(Commit::id)).hasSize(2).startsWith(last.id());
-        assertThat(again.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(again).faults()).isEmpty();
     }
 
     @Test
@@ -262,16 +263,16 @@ class ProcessFaultsTest extends TreeTestBase {
         }
         assertThat(faults)
                 .allSatisfy(fault -> assertThat(fault)
-                        .isInstanceOfAny(CollectionInterruptedException.class, StoreException.class)
+                        .isInstanceOfAny(ConfigException.class, StoreException.class)
                         .satisfies(ProcessFaultsTest::checkNamesTheInterrupt));
         assertThat(kept).as("the thread's interrupt flag").isTrue();
 
         ConfigRoot again = restart();
         assertThat(again.head().commit()).isEqualTo(last);
-        assertThat(again.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(again).faults()).isEmpty();
         assertThat(clean(again)).isNull();
         assertThat(again.log()).hasSize(2);
-        assertThat(again.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(again).faults()).isEmpty();
     }
 
     /** Clock that stands still until it is set. */
@@ -332,7 +333,7 @@ class ProcessFaultsTest extends TreeTestBase {
                 .keySet()
                 .forEach(child ->
                         assertThat(root.exists("/adapters/" + child)).as(child).isTrue());
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test

@@ -11,9 +11,9 @@ import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ExclusiveProxyException;
-import io.revtree.ReadOnlyFieldException;
 import io.revtree.RejectedChangeException;
 import io.revtree.RevisionId;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.AdapterConfig;
 import io.revtree.sample.HealthStatus;
@@ -175,7 +175,7 @@ class ProxiesAndHooksTest extends TreeTestBase {
         assertThat(all.getLogicalDevices(0).getPortsList())
                 .extracting(LogicalPort::getRxPackets)
                 .containsExactly(0L, 42L);
-        root.put("/", all);
+        root.replaceSubtree("/", all);
         assertThat(root.log()).hasSize(1);
         assertThat(restart().getDeep("/")).isEqualTo(initial.build());
     }

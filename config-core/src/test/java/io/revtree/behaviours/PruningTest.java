@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.revtree.CollectOptions;
-import io.revtree.Collected;
 import io.revtree.Commit;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
-import io.revtree.DeletedBranch;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.Collected;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.Pruned;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
@@ -405,7 +406,7 @@ class PruningTest extends TreeTestBase {
         ConfigRoot again = restart();
         assertThat(again.get("/adapters/gone", Adapter.class)).isEqualTo(large("gone", "tagged"));
         assertThat(again.get("/adapters/1", Adapter.class)).isEqualTo(adapter("1"));
-        assertThat(again.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(again).faults()).isEmpty();
     }
 
     @Test
@@ -459,22 +460,26 @@ class PruningTest extends TreeTestBase {
         root.deleteBranch("side", Duration.ofMinutes(30));
         root.deleteBranch("merged", Duration.ofMinutes(20));
         root.deleteBranch("secret", Duration.ZERO);
-        assertThat(root.deletedBranches())
+        assertThat(Maintenance.deletedBranches(root))
                 .extracting(DeletedBranch::name, DeletedBranch::commit)
                 .containsExactly(tuple("side", newest), tuple("merged", merged));
         root.prune(LATEST);
         root.collectGarbage();
 
         ConfigRoot again = restart();
-        DeletedBranch deleted = again.deletedBranches().get(0);
+        DeletedBranch deleted = Maintenance.deletedBranches(again).get(0);
         again.branch(deleted.name(), deleted.commit().id().toString()).update("/adapters/2", large("2", "later"));
-        assertThat(again.deletedBranches()).extracting(DeletedBranch::name).containsExactly("merged");
+        assertThat(Maintenance.deletedBranches(again))
+                .extracting(DeletedBranch::name)
+                .containsExactly("merged");
         again.merge("side", "main");
         assertThat(again.get("/adapters/2", Adapter.class).getVersion()).isEqualTo("later");
         try (ConfigRoot later = after(Duration.ofHours(1))) {
-            assertThat(later.deletedBranches()).as("until the next collection").hasSize(1);
+            assertThat(Maintenance.deletedBranches(later))
+                    .as("until the next collection")
+                    .hasSize(1);
             later.collectGarbage();
-            assertThat(later.deletedBranches()).isEmpty();
+            assertThat(Maintenance.deletedBranches(later)).isEmpty();
         }
     }
 
@@ -483,7 +488,8 @@ class PruningTest extends TreeTestBase {
         ConfigRoot root = commits(3);
         Set<BlobId> before = blobs();
         store.writeBlobs(Map.of(BlobId.of(1, 2, 3, 4), new byte[] {1, 2, 3}));
-        Collected counted = root.collectGarbage(CollectOptions.standard().withDryRun(true));
+        Collected counted =
+                Maintenance.collectGarbage(root, CollectOptions.standard().withDryRun(true));
         assertThat(counted.dryRun()).isTrue();
         assertThat(counted.dead()).isEqualTo(1);
         assertThat(counted.deadBytes()).isEqualTo(3);

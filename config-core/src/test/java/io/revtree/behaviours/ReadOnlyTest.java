@@ -7,7 +7,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
-import io.revtree.ReadOnlyFieldException;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.sample.HealthStatus;
 import io.revtree.sample.LogLevel;
 import io.revtree.sample.Voltha;

@@ -6,16 +6,16 @@ import io.revtree.CommitId;
 import io.revtree.Committed;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigEvent;
-import io.revtree.ConfigListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** Listener that stores its events until a test takes them. Thread-safe. */
-public final class RecordingListener implements ConfigListener {
+public final class RecordingListener implements Consumer<ConfigEvent> {
 
     private static final long PATIENCE_SECONDS = 120;
 
@@ -23,7 +23,7 @@ public final class RecordingListener implements ConfigListener {
     private final AtomicBoolean called = new AtomicBoolean();
 
     @Override
-    public void changed(ConfigEvent event) {
+    public void accept(ConfigEvent event) {
         if (!called.compareAndSet(false, true)) {
             throw new AssertionError("two concurrent calls");
         }

@@ -53,7 +53,7 @@ class RootWithoutChildrenTest extends TreeTestBase {
         Commit before = root.head().commit();
 
         assertThatThrownBy(() -> root.update("/", Note.getDefaultInstance())).isInstanceOf(TypeMismatchException.class);
-        assertThatThrownBy(() -> root.put("/", adapter("1"))).isInstanceOf(TypeMismatchException.class);
+        assertThatThrownBy(() -> root.replaceSubtree("/", adapter("1"))).isInstanceOf(TypeMismatchException.class);
         assertThat(root.head().commit()).isEqualTo(before);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Rounds;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
@@ -119,7 +120,7 @@ class StarvingTest {
                 assertThat(root.at(words[2]).exists("/adapters/" + words[1])).isTrue();
                 assertThat(root.exists("/adapters/" + words[1])).as(words[1]).isTrue();
             });
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
             root.put(
                     "/adapters/afterwards",
                     Adapter.newBuilder().setId("afterwards").build());

@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.FieldMask;
-import io.revtree.ClosedTransactionException;
 import io.revtree.Commit;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.DuplicateKeyException;
-import io.revtree.KeyChangeException;
 import io.revtree.MergeConflictException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.ReadOnlyFieldException;
+import io.revtree.internal.fault.KeyChangeException;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.HealthStatus;
@@ -189,7 +188,7 @@ class TransactionTest extends TreeTestBase {
                 ConfigTransaction::cancel);
         for (ConfigTransaction ended : List.of(committed, cancelled, closed)) {
             for (Consumer<ConfigTransaction> use : uses) {
-                assertThatThrownBy(() -> use.accept(ended)).isInstanceOf(ClosedTransactionException.class);
+                assertThatThrownBy(() -> use.accept(ended)).isInstanceOf(ConfigException.class);
             }
             ended.close();
             ended.close();
@@ -237,10 +236,10 @@ class TransactionTest extends TreeTestBase {
                 .isInstanceOf(ReadOnlyFieldException.class);
         HealthStatus dying =
                 HealthStatus.newBuilder().setState(HealthStatus.State.DYING).build();
-        root.put("/", root.get("/"));
+        root.replaceSubtree("/", root.get("/"));
         assertThat(root.exists("/health")).isFalse();
         root.strict().update("/health", dying);
-        root.put("/", root.get("/"));
+        root.replaceSubtree("/", root.get("/"));
         root.strict().put("/health", dying);
         assertThatThrownBy(() -> root.strict().put("/health", HealthStatus.getDefaultInstance()))
                 .isInstanceOf(ReadOnlyFieldException.class);
@@ -269,8 +268,8 @@ class TransactionTest extends TreeTestBase {
         tx.update("/adapters/1", adapter("1", "ours"));
         root.update("/adapters/1", adapter("1", "theirs"));
         assertThatThrownBy(tx::commit).isInstanceOf(MergeConflictException.class);
-        assertThatThrownBy(tx::commit).isInstanceOf(ClosedTransactionException.class);
-        assertThatThrownBy(tx::cancel).isInstanceOf(ClosedTransactionException.class);
+        assertThatThrownBy(tx::commit).isInstanceOf(ConfigException.class);
+        assertThatThrownBy(tx::cancel).isInstanceOf(ConfigException.class);
         tx.close();
         assertThat(root.get("/adapters/1", Adapter.class).getVersion()).isEqualTo("theirs");
     }

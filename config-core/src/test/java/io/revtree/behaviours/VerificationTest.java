@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.VerifyProgress;
 import io.revtree.NoTreeException;
 import io.revtree.Registration;
 import io.revtree.Retention;
-import io.revtree.UnreadableTreeException;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
-import io.revtree.VerifyProgress;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.HistoryCutsRef;
 import io.revtree.internal.commit.refs.TagRef;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.sample.Device;
 import io.revtree.sample.HealthStatus;
 import io.revtree.sample.Note;
@@ -82,7 +82,7 @@ class VerificationTest extends TreeTestBase {
         ConfigRoot root = createTree();
         List<VerifyProgress> told = new ArrayList<>();
 
-        Verification found = ConfigRoot.verify(store, told::add);
+        Verification found = Maintenance.verify(store, told::add);
 
         assertThat(found.faults()).isEmpty();
         assertThat(found.isSound()).isTrue();
@@ -91,7 +91,7 @@ class VerificationTest extends TreeTestBase {
         assertThat(found.whole().objects()).isEqualTo(ids.size());
         assertThat(found.whole().commits())
                 .isEqualTo(root.log().count() + 3); // the commits of the merged branch, and the merge
-        assertThat(root.verify().whole()).isEqualTo(found.whole());
+        assertThat(Maintenance.verify(root).whole()).isEqualTo(found.whole());
     }
 
     @Test
@@ -104,7 +104,7 @@ class VerificationTest extends TreeTestBase {
         ConfigRoot root = createTree();
         List<Map.Entry<String, ByteString>> everything = deep(root);
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             List<BlobId> ids = blobs().stream().sorted().toList();
             List<BlobId> lost = new ArrayList<>();
             for (int i = 0; i < ids.size(); i += 5) {
@@ -130,7 +130,7 @@ class VerificationTest extends TreeTestBase {
     void objectsThatBothStoresLackAreReported() {
         createTree();
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             BlobId lost = BlobId.of(
                     HexFormat.of().parseHex(restart().head().revision().toString()));
             lose(List.of(lost));
@@ -152,14 +152,14 @@ class VerificationTest extends TreeTestBase {
     void unreadableRefsAreRepaired() {
         List<Map.Entry<String, ByteString>> everything = deep(createTree());
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             for (String ref : List.of("meta", "heads/main", "tags/first")) {
                 byte[] value = Objects.requireNonNull(store.readRef(ref));
                 assertThat(store.compareAndSetRef(ref, value, new byte[] {1, 2, 3}))
                         .isTrue();
             }
             assertThat(ConfigRoot.verify(store).faults())
-                    .extracting(VerifyFault::problem)
+                    .extracting(Verification.Fault::problem)
                     .anySatisfy(problem -> assertThat(problem).contains("heads/main"))
                     .anySatisfy(problem -> assertThat(problem).contains("tags/first"))
                     .anySatisfy(problem -> assertThat(problem).contains("ref meta"));
@@ -219,7 +219,7 @@ class VerificationTest extends TreeTestBase {
     }
 
     private static KvStore copyOf(KvStore store, KvStore copy) {
-        ConfigRoot.copy(store, copy);
+        Maintenance.copy(store, copy, progress -> {});
         return copy;
     }
 
@@ -233,7 +233,7 @@ class VerificationTest extends TreeTestBase {
         root.collectGarbage();
         byte[] older = Objects.requireNonNull(store.readRef("gc"));
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             try (ConfigRoot other = ConfigRoot.load(copy)) {
                 for (int i = 0; i < 5; i++) {
                     other.collectGarbage();
@@ -300,7 +300,7 @@ class VerificationTest extends TreeTestBase {
         byte[] right = Objects.requireNonNull(store.readRef("gc"));
         assertThat(ConfigRoot.verify(store).faults()).isEmpty();
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             switch (how) {
                 case "cannot be read" -> set("gc", new byte[] {1, 2, 3});
                 case "is lost" -> set("gc", null);
@@ -340,7 +340,7 @@ class VerificationTest extends TreeTestBase {
         dropped.removeAll(log);
         collect(root, dropped);
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             set("shallow", null);
             assertThat(ConfigRoot.verify(store).isSound()).isFalse();
 
@@ -355,7 +355,7 @@ class VerificationTest extends TreeTestBase {
     void cutsAreNotTakenIfHistoryIsComplete() {
         ConfigRoot root = createTree();
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             try (ConfigRoot other = ConfigRoot.load(copy)) {
                 other.prune(Retention.lastCommits(3).grace(Duration.ZERO));
                 other.collectGarbage();
@@ -375,7 +375,7 @@ class VerificationTest extends TreeTestBase {
         Commit newest = root.head().commit();
         Commit old = root.at("main~3").commit();
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             BlobId id = BlobId.parse(old.id().toString());
             BlobId newestId = BlobId.parse(newest.id().toString());
             Map<String, byte[]> pending = Map.of(
@@ -394,7 +394,7 @@ class VerificationTest extends TreeTestBase {
 
             assertThat(repaired.repaired()).isEqualTo(1);
             assertThat(repaired.faults())
-                    .extracting(VerifyFault::problem)
+                    .extracting(Verification.Fault::problem)
                     .hasSize(2)
                     .anySatisfy(problem -> assertThat(problem).contains("heads/half"))
                     .anySatisfy(problem -> assertThat(problem).contains("tags/half"));
@@ -419,7 +419,7 @@ class VerificationTest extends TreeTestBase {
     void objectsThatTheStoreReturnsDamagedAreRepaired() {
         createTree();
         try (KvStore copy = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             BlobId root = BlobId.of(
                     HexFormat.of().parseHex(restart().head().revision().toString()));
             byte[] bytes = Objects.requireNonNull(store.readBlobs(List.of(root)).get(root))

@@ -12,7 +12,6 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Retention;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HistoryCutsRef;
 import io.revtree.internal.proto.schema.Declarations;
@@ -47,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class WrongFormTest {
 
     /** Returns the faults of a tree of one commit whose root node has another body. */
-    private static List<VerifyFault> withRoot(Voltha tree, UnaryOperator<String> forge) {
+    private static List<Verification.Fault> withRoot(Voltha tree, UnaryOperator<String> forge) {
         try (KvStore store = KvStores.open("memory:")) {
             BlobId victim;
             try (ConfigRoot root = ConfigRoot.create(store, tree)) {
@@ -58,7 +57,7 @@ class WrongFormTest {
         }
     }
 
-    private static List<VerifyFault> forged(KvStore store, BlobId victim, UnaryOperator<String> forge) {
+    private static List<Verification.Fault> forged(KvStore store, BlobId victim, UnaryOperator<String> forge) {
         Map<BlobId, StoredObject> objects = ForgedStore.objects(store);
         StoredObject object = Objects.requireNonNull(objects.get(victim));
         String body = HexFormat.of().formatHex(ForgedStore.body(object));
@@ -138,7 +137,7 @@ class WrongFormTest {
                         HexFormat.of().parseHex(root.head().commit().id().toString()));
             }
             assertThat(forged(store, victim, body -> "02" + body.substring(2)))
-                    .extracting(VerifyFault::problem)
+                    .extracting(Verification.Fault::problem)
                     .anySatisfy(problem -> assertThat(problem).contains("first parent"))
                     .anySatisfy(problem -> assertThat(problem).contains("heads/main"));
         }
@@ -162,7 +161,7 @@ class WrongFormTest {
             }
             Arrays.fill(meta, at, at + salt.length, (byte) 0);
 
-            List<VerifyFault> faults = ConfigRoot.verify(
+            List<Verification.Fault> faults = ConfigRoot.verify(
                             new TamperedStore(store, Map.of(), Set.of(), Map.of("meta", meta)))
                     .faults();
 
@@ -201,7 +200,7 @@ class WrongFormTest {
                 KvStore forged = new TamperedStore(
                         store, Map.of(forgery.id(), forgery.stored()), Set.of(), Map.of(HistoryCutsRef.REF, value));
                 assertThat(ConfigRoot.verify(forged).faults())
-                        .extracting(VerifyFault::problem)
+                        .extracting(Verification.Fault::problem)
                         .anySatisfy(problem -> assertThat(problem)
                                 .contains(
                                         forgery.id().toString(), other == flags ? "unknown flags 4" : "bytes follow"));
@@ -313,7 +312,7 @@ class WrongFormTest {
     }
 
     /** Returns the faults of a tree whose newest commit links a changed copy of its parent's schema. */
-    private static List<VerifyFault> withSchema(Consumer<DescriptorProto.Builder> change) throws Exception {
+    private static List<Verification.Fault> withSchema(Consumer<DescriptorProto.Builder> change) throws Exception {
         try (KvStore store = KvStores.open("memory:");
                 ConfigRoot root = ConfigRoot.create(store, TreeTestBase.base())) {
             root.remove("/adapters/1");
@@ -450,7 +449,7 @@ class WrongFormTest {
                     .addNotes(Note.newBuilder().setText("n".repeat(300)))
                     .build();
             ConfigRoot.create(store, tree).close();
-            List<VerifyFault> faults = new ArrayList<>();
+            List<Verification.Fault> faults = new ArrayList<>();
             Map<BlobId, StoredObject> objects = ForgedStore.objects(store);
             for (StoredObject object : objects.values()) {
                 if (object.kind() == ObjectKind.NODE && object.linkCount() == 0) {

@@ -12,11 +12,11 @@ class DeepTakingBackTest {
     @Test
     void laterElementsAndTheirEditsStay() {
         try (Merging tree = new Merging(Merging.KEYED)) {
-            tree.root.put("/", routes("a b c"));
+            tree.root.replaceSubtree("/", routes("a b c"));
             tree.root
                     .with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))
-                    .put("/", routes("a x b,retries=2 c"));
-            tree.root.put("/", routes("a x b,retries=2,cluster=other c d"));
+                    .replaceSubtree("/", routes("a x b,retries=2 c"));
+            tree.root.replaceSubtree("/", routes("a x b,retries=2,cluster=other c d"));
 
             tree.root.confirmations().rollback(null);
 

@@ -69,10 +69,10 @@ final class Merging implements AutoCloseable {
     }
 
     Result of(Gateway base, Gateway ours, Gateway theirs, Function<Conflict, MergeChoice> decide) {
-        root.put("/", base);
+        root.replaceSubtree("/", base);
         try (ConfigTransaction transaction = root.begin()) {
-            transaction.put("/", theirs);
-            root.put("/", ours);
+            transaction.replaceSubtree("/", theirs);
+            root.replaceSubtree("/", ours);
             List<Conflict> conflicts = transaction.rebase("main", decide);
             return new Result((Gateway) transaction.get("/", -1), conflicts);
         }
@@ -80,10 +80,10 @@ final class Merging implements AutoCloseable {
 
     /** Commits the base, then ours on main and theirs on the branch topic. */
     ConfigBranch diverge(Gateway base, Gateway ours, Gateway theirs) {
-        root.put("/", base);
+        root.replaceSubtree("/", base);
         ConfigBranch topic = root.branch("topic", "main");
-        topic.put("/", theirs);
-        root.put("/", ours);
+        topic.replaceSubtree("/", theirs);
+        root.replaceSubtree("/", ours);
         return topic;
     }
 

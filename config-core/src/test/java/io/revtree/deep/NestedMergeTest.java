@@ -19,7 +19,6 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
 import io.revtree.ConflictChoices;
-import io.revtree.ConflictValue;
 import io.revtree.InvalidPathException;
 import io.revtree.MergeChoice;
 import io.revtree.MergePolicy;
@@ -199,7 +198,7 @@ class NestedMergeTest {
         List<Conflict> conflicts = deep.root.previewMerge("topic").conflicts();
         assertThat(conflicts).extracting(Conflict::path).containsExactly("/", "/spares/0");
         assertThat(conflicts.get(0).values().theirs())
-                .isEqualTo(new ConflictValue("spares[0]", "/spares/0", 1, "[{\"name\":\"a\",\"port\":1}]"));
+                .isEqualTo(new Conflict.Value("spares[0]", "/spares/0", 1, "[{\"name\":\"a\",\"port\":1}]"));
         merge("theirs:/spares", "ours:/spares/0 port");
         assertThat(deep.head()).isEqualTo(spares(a + probe, "'name': 'b', 'port': 3"));
     }
@@ -212,8 +211,8 @@ class NestedMergeTest {
         deep.root.revert("main~1");
         assertThat(deep.head()).isEqualTo(routes("a b,retries=2"));
         try (ConfigTransaction transaction = deep.root.begin()) {
-            transaction.put("/", routes("a,timeout=1 b,retries=2"));
-            deep.root.put("/", routes("m a b,retries=2"));
+            transaction.replaceSubtree("/", routes("a,timeout=1 b,retries=2"));
+            deep.root.replaceSubtree("/", routes("m a b,retries=2"));
             transaction.commit();
         }
         deep.root.merge("topic");
@@ -234,8 +233,8 @@ class NestedMergeTest {
         String first = deep.root.head().commit().id().toString();
         deep.root.merge("topic", conflict -> MergeChoice.OURS);
         topic.merge(first, conflict -> MergeChoice.OURS);
-        deep.root.put("/", routes("n a,retries=1 b c"));
-        topic.put("/", routes("a,retries=2 b c,timeout=1"));
+        deep.root.replaceSubtree("/", routes("n a,retries=1 b c"));
+        topic.replaceSubtree("/", routes("a,retries=2 b c,timeout=1"));
 
         assertThat(deep.root.previewMerge("topic").conflicts())
                 .extracting(Conflict::field)
@@ -280,11 +279,11 @@ class NestedMergeTest {
 
         assertThat(conflicts).extracting(Conflict::field).containsExactly(ROUTES + "[0].cluster", ROUTES + "[2]");
         assertThat(conflicts.get(0).values().base())
-                .isEqualTo(new ConflictValue(ROUTES + "[0].cluster", pointer + "0/cluster", 0, "\"to-a\""));
+                .isEqualTo(new Conflict.Value(ROUTES + "[0].cluster", pointer + "0/cluster", 0, "\"to-a\""));
         assertThat(conflicts.get(0).values().ours())
-                .isEqualTo(new ConflictValue(ROUTES + "[1].cluster", pointer + "1/cluster", 0, "\"x\""));
+                .isEqualTo(new Conflict.Value(ROUTES + "[1].cluster", pointer + "1/cluster", 0, "\"x\""));
         assertThat(conflicts.get(0).values().theirs())
-                .isEqualTo(new ConflictValue(ROUTES + "[0].redirect", pointer + "0/redirect", 0, "{\"host\":\"y\"}"));
+                .isEqualTo(new Conflict.Value(ROUTES + "[0].redirect", pointer + "0/redirect", 0, "{\"host\":\"y\"}"));
         assertThat(conflicts.get(1).values().base()).isNull();
         assertThat(conflicts.get(1).values().ours()).hasFieldOrPropertyWithValue("pointer", pointer + 3);
         assertThat(conflicts.get(1).values().theirs()).hasFieldOrPropertyWithValue("count", 2);

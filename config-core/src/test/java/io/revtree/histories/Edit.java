@@ -8,7 +8,7 @@ import io.revtree.ConfigEditor;
 import io.revtree.ConfigTransaction;
 import io.revtree.DuplicateKeyException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.ReadOnlyFieldException;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +90,7 @@ record Edit(
         ConfigEditor editor = strict ? plain.strict() : plain;
         switch (verb) {
             case ADD -> editor.add(path, given());
-            case PUT -> editor.put(path, given());
+            case PUT -> editor.replaceSubtree(path, given());
             case REMOVE -> editor.remove(path);
             case RESTORE -> ((ConfigTransaction) plain).restore(path, String.valueOf(revision));
             case UPDATE -> {

@@ -62,7 +62,7 @@ record RandomFunction(long seed, boolean needsSerializable) {
 
     private static Object read(ConfigEditor editor, Random random) {
         String device = DEVICES + "/" + key(random);
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(13)) {
             case 0 -> editor.get(device);
             case 1 -> editor.getDeep(device);
             case 2 -> editor.getField(device, "datapath_id").json();
@@ -74,6 +74,7 @@ record RandomFunction(long seed, boolean needsSerializable) {
             case 8 -> editor.find(DEVICES + "/*/ports/" + key(random)).toList();
             case 9 -> editor.get("/notes/" + key(random));
             case 10 -> editor.get("/adapters/0");
+            case 11 -> editor.reveal(device, LogicalDevice.class);
             default -> editor.stream(device + "/ports").toList();
         };
     }
@@ -98,7 +99,7 @@ record RandomFunction(long seed, boolean needsSerializable) {
                         old -> old.toBuilder()
                                 .setDatapathId(1 - old.getDatapathId())
                                 .build()),
-                () -> editor.put(path, device),
+                () -> editor.replaceSubtree(path, device),
                 () -> editor.add(DEVICES, device),
                 () -> editor.remove(path),
                 () -> editor.put(path + "/ports/" + port.getId(), port),

@@ -75,6 +75,14 @@ record WayToWrite(
                         }
                     },
                     edit.model));
+            ways.add(way(
+                    edit.name + " through the root in transact",
+                    use -> use.root.transactVoid(tx -> edit.call.accept(use, use.root)),
+                    edit.model));
+            ways.add(way(
+                    edit.name + " in a function that fails",
+                    use -> fail(use, edit),
+                    (use, state) -> new Expected(state, null)));
             ways.addAll(inTransactions(edit.name, edit.call::accept, edit.readsFirst, edit.model));
         }
         ways.add(way(
@@ -93,6 +101,14 @@ record WayToWrite(
                 },
                 false,
                 WayToWrite::put));
+        ways.add(way(
+                "reveal and update",
+                use -> use.root.transactVoid(tx -> {
+                    if (use.root.reveal(use.path(), Adapter.class).getVersion().equals(use.otherValue)) {
+                        tx.update(use.path(), use.adapter());
+                    }
+                }),
+                WayToWrite::swapped));
         ways.add(way("restore", use -> use.root.restore(use.path(), use.value), WayToWrite::put));
         ways.addAll(inTransactions("restore", (use, tx) -> tx.restore(use.path(), use.value), false, WayToWrite::put));
         ways.add(way("move", use -> use.root.move(use.path(), use.otherPath()), WayToWrite::moved));
@@ -147,6 +163,17 @@ record WayToWrite(
         return List.of(
                 way(name + " in transact", use -> use.root.transactVoid(tx -> edit.accept(use, tx)), model),
                 way(
+                        name + " in commit",
+                        use -> use.root.commit(tx -> {
+                            edit.accept(use, tx);
+                            return use;
+                        }),
+                        model),
+                way(
+                        name + " in a nested function",
+                        use -> use.root.transactVoid(outer -> use.root.transactVoid(tx -> edit.accept(use, tx))),
+                        model),
+                way(
                         name + " in prepare",
                         use -> use.root.prepare(tx -> edit.accept(use, tx)).submit(),
                         model),
@@ -165,6 +192,20 @@ record WayToWrite(
     private static WayToWrite way(
             String name, Consumer<Use> call, BiFunction<Use, Map<String, String>, Expected> model) {
         return new WayToWrite(name, call, model, false);
+    }
+
+    /** Makes an edit through the root in a nested function, which then fails. The outer one goes on. */
+    private static void fail(Use use, EditKind edit) {
+        use.root.transactVoid(outer -> {
+            try {
+                use.root.transactVoid(tx -> {
+                    edit.call.accept(use, use.root);
+                    throw new IllegalStateException();
+                });
+            } catch (IllegalStateException | NodeNotFoundException | DuplicateKeyException expected) {
+                outer.setField("/", "version", use.id);
+            }
+        });
     }
 
     /** Returns the name of a new branch whose only commit changes the version of the adapter. */

@@ -181,19 +181,25 @@ class WaysToWriteTest {
     private void callFunction(Random random, int writer, boolean mayBeOvertaken, Map<String, RandomFunction> landed) {
         RandomFunction function = new RandomFunction(random.nextLong(), random.nextInt(4) > 0);
         CommitOptions options = CommitOptions.standard().message(function.toString());
-        ConfigBranch branch = writers.get(writer).with(function.needsSerializable() ? options.serializable() : options);
+        ConfigRoot root = writers.get(writer);
+        ConfigBranch branch = root.with(options);
+        int way = random.nextInt(function.needsSerializable() ? 5 : 4);
         AtomicBoolean isOvertaken = new AtomicBoolean(mayBeOvertaken && random.nextBoolean());
         Consumer<ConfigTransaction> edits = tx -> {
-            function.run(tx);
+            switch (way) {
+                case 2 -> function.run(root);
+                case 3 -> root.transactVoid(function::run);
+                default -> function.run(tx);
+            }
             if (isOvertaken.getAndSet(false)) {
                 callFunction(random, (writer + 1) % WRITERS, false, landed);
             }
         };
-        switch (random.nextInt(function.needsSerializable() ? 3 : 2)) {
-            case 0 -> branch.transactVoid(edits);
+        switch (way) {
+            case 0, 2, 3 -> branch.transactVoid(edits);
             case 1 -> branch.prepare(edits).submit();
             default -> {
-                try (ConfigProxy proxy = branch.proxy("/");
+                try (ConfigProxy proxy = root.with(options.serializable()).proxy("/");
                         ConfigTransaction tx = proxy.begin()) {
                     edits.accept(tx);
                     tx.commit();

@@ -129,7 +129,7 @@ public final class Writer {
 
     private Begun begin(ConfigBranch branch) {
         long at = journal.tick();
-        ConfigTransaction tx = branch.begin();
+        ConfigTransaction tx = branch.begin(branch.refresh().commit().id()); // the model is that of the three-way merge
         return new Begun(tx, TransactionBases.of(tx), at);
     }
 

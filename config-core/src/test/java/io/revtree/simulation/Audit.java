@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.histories.Checker;
@@ -147,7 +148,7 @@ final class Audit {
     }
 
     private void checkWhole(ConfigRoot root) {
-        assertThat(root.verify().faults())
+        assertThat(Maintenance.verify(root).faults())
                 .as("%s: faults that verify finds", what)
                 .isEmpty();
     }

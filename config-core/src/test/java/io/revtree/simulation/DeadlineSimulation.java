@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import static io.revtree.simulation.DeadlineModel.check;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.internal.util.thread.SystemCalls;
@@ -277,7 +278,7 @@ final class DeadlineSimulation {
         state.listeners().remove(listener);
         model().withDeadline().forEach(request -> mergeAgain(root, request));
         pruneHard(root);
-        check(root.verify().isSound(), "the store is damaged");
+        check(Maintenance.verify(root).isSound(), "the store is damaged");
         process.close();
     }
 

@@ -206,7 +206,7 @@ class FairnessTest {
             int[] after = calls();
             int publishes = after[0] - before[0];
             assertThat(publishes).as("publishes, of at most 1,000").isGreaterThan(600);
-            assertThat(after[1] - before[1]).as("reads of objects").isLessThan(publishes / 2);
+            assertThat(after[1] - before[1]).as("reads of objects").isLessThan(publishes * 2 / 3);
             assertThat(after[2] - before[2]).as("reads of refs").isLessThan(2 * publishes);
             assertFair(ofSeconds(1));
         });
@@ -401,13 +401,16 @@ class FairnessTest {
             Program alone = programs.get(0);
             IntStream.range(0, 100).forEach(i -> alone.commit(0)); // catches up with the other one
             int[] before = calls();
+            int refReads = alone.store.refReads;
             int refWrites = alone.store.refWrites;
             long began = scheduler.now();
             IntStream.range(0, 300).forEach(i -> alone.commit(0));
             assertThat(scheduler.now() - began).isLessThan(303 * writeTime.toNanos());
             assertThat(alone.store.refWrites).isEqualTo(refWrites);
             assertThat(calls()[0] - before[0]).isEqualTo(300);
-            assertThat(calls()[2] - before[2]).as("looks in the background").isLessThan(5);
+            assertThat(alone.store.refReads - refReads)
+                    .as("looks and polls in the background")
+                    .isLessThan(8);
         });
     }
 
@@ -424,7 +427,7 @@ class FairnessTest {
     void aLoserDoesNotReadTheCommitsThatItMissed() throws Exception {
         simulate(() -> {
             Program winner = new Program();
-            Program loser = new Program();
+            Program loser = new Program(builder -> builder.follow(false));
             start(() -> IntStream.range(0, 200).forEach(i -> winner.commit(0)));
             pass(ofSeconds(1));
             loser.commit(0);

@@ -2,7 +2,7 @@ package io.revtree.simulation;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import java.util.Collection;
@@ -49,7 +49,7 @@ final class InstantStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return () -> {};
     }
 

@@ -5,14 +5,14 @@ import io.revtree.CommitId;
 import io.revtree.Committed;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigEvent;
-import io.revtree.ConfigListener;
 import io.revtree.ConfigRoot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Listener that records the events of a branch, with a check that nothing is missing. */
-final class Observer implements ConfigListener {
+final class Observer implements Consumer<ConfigEvent> {
 
     private final String branch;
     private final CommitId from;
@@ -31,7 +31,7 @@ final class Observer implements ConfigListener {
     }
 
     @Override
-    public void changed(ConfigEvent event) {
+    public void accept(ConfigEvent event) {
         events.add(event);
     }
 

@@ -5,12 +5,13 @@ import io.revtree.CommitId;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ContentionException;
-import io.revtree.InvalidNameException;
+import io.revtree.Maintenance;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Verification;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
 import java.time.Duration;
@@ -119,7 +120,7 @@ final class RandomMaintenance {
 
     private void verify() {
         note("verifies");
-        Verification verification = root.verify();
+        Verification verification = Maintenance.verify(root);
         if (!verification.isSound()) {
             throw new AssertionError("verify finds " + verification.faults());
         }

@@ -3,8 +3,8 @@ package io.revtree.simulation;
 import io.revtree.simulation.Faults.CallOutcome;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
@@ -166,7 +166,7 @@ class SimulatedStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         SimulatedState.Listener listener = ref -> {
             if (ref.startsWith(prefix) && faults.hints()) {
                 state.later(scheduler.now() + faults.delayNanos(), () -> hint.accept(ref));

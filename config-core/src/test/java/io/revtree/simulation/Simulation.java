@@ -1,8 +1,8 @@
 package io.revtree.simulation;
 
 import io.revtree.ConfigRoot;
-import io.revtree.CorruptObjectException;
 import io.revtree.histories.Journal;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.simulation.EditingProcess.Budget;
 import io.revtree.simulation.Faults.CurrentRates;

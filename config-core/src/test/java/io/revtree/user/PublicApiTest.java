@@ -25,6 +25,7 @@ import io.revtree.ConfigView;
 import io.revtree.Conflict;
 import io.revtree.ExclusiveProxyException;
 import io.revtree.FoundNode;
+import io.revtree.Maintenance;
 import io.revtree.MergeConflictException;
 import io.revtree.MergePolicy;
 import io.revtree.NoTreeException;
@@ -34,7 +35,6 @@ import io.revtree.RejectedChangeException;
 import io.revtree.RevisionId;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
-import io.revtree.TreeExistsException;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.HealthStatus;
 import io.revtree.sample.Note;
@@ -94,7 +94,7 @@ class PublicApiTest {
         assertThatThrownBy(() -> ConfigRoot.load(store)).isInstanceOf(NoTreeException.class);
         ConfigRoot.create(store, Voltha.getDefaultInstance()).close();
         assertThatThrownBy(() -> ConfigRoot.create(store, Voltha.getDefaultInstance()))
-                .isInstanceOf(TreeExistsException.class);
+                .isInstanceOf(ConfigException.class);
         ConfigRoot.load(store, Voltha.getDefaultInstance()).close();
         ConfigRoot.open(store, Voltha.getDefaultInstance()).close();
         try (ConfigRoot stored = ConfigRoot.load(store)) {
@@ -116,7 +116,7 @@ class PublicApiTest {
                 KvStore copy = KvStores.open("memory:")) {
             FileDescriptorSet set = files.files();
             assertThat(set.getFileCount()).isPositive();
-            ConfigRoot.copy(store, copy);
+            Maintenance.copy(store, copy, progress -> {});
             try (ConfigRoot copied = ConfigRoot.load(copy, Voltha.getDefaultInstance())) {
                 assertThat(copied.head().commit()).isEqualTo(built.head().commit());
             }

@@ -9,16 +9,16 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.revtree.ChangeKind;
-import io.revtree.Collected;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigObserver;
+import io.revtree.ConfigObserver.StoreOperation;
 import io.revtree.FaultKind;
+import io.revtree.Maintenance.Collected;
 import io.revtree.MergeConflictException;
 import io.revtree.Pruned;
 import io.revtree.RootStatistics;
 import io.revtree.RuleViolationException;
-import io.revtree.StoreOperation;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RevtreeMetrics implements ConfigObserver {
 
-    private static final RootStatistics NONE = new RootStatistics(0, 0, 0);
+    private static final RootStatistics NONE = new RootStatistics(0, 0, 0, Duration.ZERO);
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -115,6 +115,11 @@ public final class RevtreeMetrics implements ConfigObserver {
                 "commits",
                 "Commits that the slowest listener has not received",
                 metrics -> metrics.now(RootStatistics::commitsBehind));
+        gauge(
+                "revtree.head.age",
+                "seconds",
+                "Time since the store last confirmed the head that reads see",
+                metrics -> metrics.now(figures -> figures.headAge().toMillis() / 1000.0));
         gauge(
                 "revtree.commits.kept",
                 null,

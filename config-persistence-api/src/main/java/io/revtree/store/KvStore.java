@@ -217,7 +217,7 @@ public interface KvStore extends AutoCloseable {
      * @param hint the listener
      * @return ends the registration
      */
-    Registration watchRefs(String prefix, Consumer<String> hint);
+    RefSubscription watchRefs(String prefix, Consumer<String> hint);
 
     /**
      * Returns whether other processes can write the content while this handle is open. A root warns of reads that may be outdated only

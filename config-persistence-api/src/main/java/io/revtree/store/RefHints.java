@@ -34,7 +34,7 @@ public final class RefHints implements AutoCloseable {
      * @return ends the registration
      * @throws IllegalArgumentException if no name can begin with the prefix
      */
-    public Registration add(String prefix, Consumer<String> hint) {
+    public RefSubscription add(String prefix, Consumer<String> hint) {
         Listener listener = new Listener(Refs.checkPrefix(prefix), hint);
         listeners.add(listener);
         if (closed) {
@@ -70,7 +70,7 @@ public final class RefHints implements AutoCloseable {
         listeners.forEach(Listener::close);
     }
 
-    private final class Listener implements Registration {
+    private final class Listener implements RefSubscription {
 
         private final String prefix;
         private final Consumer<String> hint;

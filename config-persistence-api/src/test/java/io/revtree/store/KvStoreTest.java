@@ -77,7 +77,7 @@ class KvStoreTest {
         }
 
         @Override
-        public Registration watchRefs(String prefix, Consumer<String> hint) {
+        public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
             throw new AssertionError();
         }
     };

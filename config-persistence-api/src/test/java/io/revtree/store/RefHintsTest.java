@@ -105,7 +105,7 @@ class RefHintsTest {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         AtomicBoolean left = new AtomicBoolean();
-        Registration registration = hints.add("", name -> {
+        RefSubscription registration = hints.add("", name -> {
             inside.countDown();
             await(goOn);
             left.set(true);
@@ -130,7 +130,7 @@ class RefHintsTest {
 
     @Test
     void afterItsCloseNothingIsHeard() {
-        Registration registration = hints.add("", heard::add);
+        RefSubscription registration = hints.add("", heard::add);
         registration.close();
         registration.close();
         hints.changed("a");

@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
@@ -42,6 +42,7 @@ final class Call {
     private final ReconcilerSettings<?> settings;
     private final Assignment assignment;
     private final boolean isFresh;
+    private final boolean isLoop;
     private final LeaseKeeper lease;
     private final long tenure;
     private final Consumer<Outcome> outcomes;
@@ -55,6 +56,7 @@ final class Call {
      * Prepares a call whose beginning is recorded.
      *
      * @param isFresh false for a target whose last call failed, and for an observation
+     * @param isLoop true if the call is to fail, since only the calls before it have made its target due
      * @param tenure the number of the lease under which it begins
      */
     Call(
@@ -62,6 +64,7 @@ final class Call {
             ReconcilerSettings<?> settings,
             Assignment assignment,
             boolean isFresh,
+            boolean isLoop,
             LeaseKeeper lease,
             long tenure,
             Consumer<Outcome> outcomes) {
@@ -69,6 +72,7 @@ final class Call {
         this.settings = settings;
         this.assignment = assignment;
         this.isFresh = isFresh;
+        this.isLoop = isLoop;
         this.lease = lease;
         this.tenure = tenure;
         this.outcomes = outcomes;
@@ -107,6 +111,13 @@ final class Call {
     /** Notes that a round has the last outcome. */
     void collected() {
         phase.set(Phase.COLLECTED);
+    }
+
+    /** Passes on a call of the driver whose end is recorded. */
+    void reportTo(FeedbackLoops loops) {
+        if (!isObservation()) {
+            loops.ended(assignment, SystemCalls.nanoTime() - beganNanos);
+        }
     }
 
     /** Interrupts the call if its time or its lease is over; returns the time until that can next be the case. */
@@ -154,6 +165,9 @@ final class Call {
     private <M extends Message> @Nullable String invoke(ReconcilerSettings<M> typed) throws Exception {
         if (typed.driver() instanceof ProgramDriver) {
             assignment.passNoteOn();
+        }
+        if (isLoop) {
+            throw new PermanentFailure(FeedbackLoops.ERROR);
         }
         AssignedTarget<M> target =
                 new AssignedTarget<>(assignment, typed.type(), typed.isSealed() ? null : errors::hide);

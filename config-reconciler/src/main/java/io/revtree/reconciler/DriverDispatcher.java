@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import io.revtree.ConfigRoot;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
@@ -30,6 +30,7 @@ final class DriverDispatcher implements Dispatcher {
     // Used by the engine's thread alone:
     private final List<Outcome> unrecorded = new ArrayList<>();
     private final RateLimit rate;
+    private final FeedbackLoops loops = new FeedbackLoops();
     private final @Nullable DriftSweep sweep;
     private @Nullable DueQueue queue;
     private long turn;
@@ -76,10 +77,10 @@ final class DriverDispatcher implements Dispatcher {
             return new DriverBatch(tenure, Selection.NONE, Selection.NONE);
         }
         OpenCalls.Slots slots = calls.slots();
-        Selection urgent = Selection.of(queue.urgent(), slots, false, calls::has, turn);
+        Selection urgent = Selection.of(queue.urgent(), slots, false, this::isBusy, turn);
         boolean observes = sweep != null && sweep.nanosToNext() <= 0;
         Selection others =
-                Selection.of(queue.ordinary(), urgent.leaves(slots, rate.available()), observes, calls::has, turn);
+                Selection.of(queue.ordinary(), urgent.leaves(slots, rate.available()), observes, this::isBusy, turn);
         turn += urgent.isEmpty() && others.isEmpty() ? 0 : 1;
         return new DriverBatch(tenure, urgent, others);
     }
@@ -90,6 +91,11 @@ final class DriverDispatcher implements Dispatcher {
             queue = new DueQueue(tenure, ledger.clock(), settings.limits());
         }
         queue.update(snapshot);
+        loops.follow(snapshot);
+    }
+
+    private boolean isBusy(String path) {
+        return calls.has(path) || loops.holds(path);
     }
 
     @Override
@@ -100,11 +106,12 @@ final class DriverDispatcher implements Dispatcher {
         }
         DueQueue.Lane urgent = queue.urgent();
         DueQueue.Lane ordinary = queue.ordinary();
-        long next = urgent == null ? Long.MAX_VALUE : urgent.nanosToCall(slots, calls::has);
+        long next = Math.min(
+                loops.nanosToNext(), urgent == null ? Long.MAX_VALUE : urgent.nanosToCall(slots, this::isBusy));
         if (ordinary == null) {
             return next;
         }
-        long work = ordinary.nanosToCall(slots, calls::has);
+        long work = ordinary.nanosToCall(slots, this::isBusy);
         if (sweep != null && slots.slow() > 0) {
             work = Math.min(work, sweep.nanosToNext());
         }
@@ -138,7 +145,10 @@ final class DriverDispatcher implements Dispatcher {
     }
 
     private void forgetOutcomes() {
-        unrecorded.stream().filter(Outcome::isEnd).map(Outcome::call).forEach(calls::forget);
+        unrecorded.stream().filter(Outcome::isEnd).map(Outcome::call).forEach(call -> {
+            calls.forget(call);
+            call.reportTo(loops);
+        });
         unrecorded.clear();
     }
 
@@ -191,10 +201,18 @@ final class DriverDispatcher implements Dispatcher {
 
         private void start(List<Assignment> assignments, boolean isFresh) {
             for (Assignment assignment : assignments) {
-                calls.begin(new Call(ledger.name(), settings, assignment, isFresh, engine.lease(), tenure, outcome -> {
-                    arrived.add(outcome);
-                    engine.wake();
-                }));
+                calls.begin(new Call(
+                        ledger.name(),
+                        settings,
+                        assignment,
+                        isFresh,
+                        loops.isLoop(assignment),
+                        engine.lease(),
+                        tenure,
+                        outcome -> {
+                            arrived.add(outcome);
+                            engine.wake();
+                        }));
             }
             if (!assignments.isEmpty()) {
                 calls.watchAgain();

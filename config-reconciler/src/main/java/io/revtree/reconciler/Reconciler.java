@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  *
  * <pre>{@code
- * Reconciler push = Reconciler.builder(root, "push", "/switches/*", Switch.class).start(target -> {
+ * Reconciler push = Reconciler.builder(root, "push", SWITCHES.each()).start(target -> {
  *     if (target.movedTo() != null) return;
- *     if (target.isRemoved()) devices.wipe(target.path());
- *     else devices.push(target.wanted(), target.view().get("/profiles/office", Profile.class));
+ *     if (target.isRemoved()) devices.wipe(target.node().key());
+ *     else devices.push(target.wanted(), target.view().get(PROFILES.child("office")));
  * });
  * }</pre>
  */
@@ -63,7 +63,7 @@ public final class Reconciler implements AutoCloseable {
      * @param <M> the type of the targets
      * @param root the tree, which must have format version 2; close the reconciler before it
      * @param name the name under which its records are kept: up to 64 letters, digits, dots, hyphens and underscores
-     * @param targets the nodes that are its targets, such as {@link io.revtree.ContainerPath#each}
+     * @param targets the nodes that are its targets, such as {@link io.revtree.ContainerPath#each}. A target always has its descendants
      * @return the builder
      */
     public static <M extends Message> Builder<M> builder(ConfigRoot root, String name, NodePattern<M> targets) {
@@ -277,6 +277,18 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
+         * Names fields whose changes make no target due, such as a status that the driver stores. Calls still get them. The start stores the
+         * names, and an instance without any follows the stored ones.
+         *
+         * @param fields the proto names within a target, with dots for sub-messages and children; {@code none} alone removes them
+         * @return this builder
+         */
+        public Builder<M> ignoring(String... fields) {
+            policy = policy.ignoring(List.of(fields));
+            return this;
+        }
+
+        /**
          * Sets whether agents get nodes in the native form; see docs/reference/native-form.md. Changing it makes their targets due. A driver in
          * Java gets messages either way.
          *
@@ -442,12 +454,9 @@ public final class Reconciler implements AutoCloseable {
          *
          * @param driver applies one target
          * @return the instance, which begins to work once it holds the lease
-         * @throws io.revtree.ReconcilerException if the name is in use with another pattern or branch, or if the stored waves need
-         *     a check that this instance lacks
          * @throws IllegalArgumentException if an option of roll-outs is given without {@link #waves}
-         * @throws io.revtree.UnreadableTreeException if the tree has format version 1
-         * @throws io.revtree.ConfigException if the name is not allowed, the branch does not exist, or the pattern cannot match nodes
-         *     of the type
+         * @throws io.revtree.ConfigException if the name is not allowed, or is in use with another pattern or branch; if the branch does not exist,
+         *     the pattern cannot match nodes of the type, the stored waves need a check that this instance lacks, or the tree has format version 1
          */
         public Reconciler start(Driver<M> driver) {
             ReconcilerSettings<M> settings = new ReconcilerSettings<>(

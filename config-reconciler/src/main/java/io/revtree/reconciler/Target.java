@@ -3,6 +3,7 @@ package io.revtree.reconciler;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigView;
+import io.revtree.NodePath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,13 @@ public interface Target<M extends Message> {
      * @return the path in the tree's own spelling
      */
     String path();
+
+    /**
+     * Returns the typed path of the node, with which the driver can edit it.
+     *
+     * @return the path, whose {@link NodePath#key key} is the plain key of the target
+     */
+    NodePath<M> node();
 
     /**
      * Returns whether the tree does not have the node any more.

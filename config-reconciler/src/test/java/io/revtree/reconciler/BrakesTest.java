@@ -3,6 +3,7 @@ package io.revtree.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.campus.Campus;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
@@ -175,7 +176,7 @@ class BrakesTest extends Campuses {
         start(root);
         arrived(root);
         KvStore other = newStore();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
 
         assertThat(status(copy).paused()).contains("a copy");
@@ -197,7 +198,7 @@ class BrakesTest extends Campuses {
         start(root);
         arrived(root);
         KvStore other = newStore();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
 
         copy.reconcilers().resume("push");

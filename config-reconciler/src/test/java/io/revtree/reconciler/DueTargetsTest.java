@@ -7,6 +7,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigView;
 import io.revtree.ContainerPath;
+import io.revtree.Maintenance;
 import io.revtree.NodeNotFoundException;
 import io.revtree.NodePath;
 import io.revtree.Retention;
@@ -234,7 +235,7 @@ class DueTargetsTest extends Campuses {
         assertThat(status(again).due()).isEqualTo(3);
         start(push(again), reading);
         assertThat(arrived(again)).containsExactly("-s1", "s0", "s3");
-        assertThat(again.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(again).faults()).isEmpty();
     }
 
     @Test

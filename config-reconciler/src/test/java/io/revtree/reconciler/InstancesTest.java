@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
-import io.revtree.InvalidNameException;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.ReconcilerException;
 import io.revtree.TypeMismatchException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.VersionOne;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
+import io.revtree.internal.fault.InvalidNameException;
+import io.revtree.internal.fault.ReconcilerException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.status.TargetStatus.State;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

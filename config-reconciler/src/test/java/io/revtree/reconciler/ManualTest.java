@@ -157,7 +157,7 @@ class ManualTest extends Campuses {
                 .build();
         try (ConfigRoot root = ConfigRoot.create(store, network)) {
             ContainerPath<Device> devices = ContainerPath.of("/devices", Device.class);
-            root.with(CommitOptions.standard().serializable()).transactVoid(tx -> {
+            root.transactVoid(tx -> {
                 for (Device device : tx.list(devices)) {
                     tx.setField(devices.child(device.getId()), "segment", String.valueOf(device.getVlan()));
                 }
@@ -168,7 +168,7 @@ class ManualTest extends Campuses {
 
         ConfigRoot root = ConfigRoot.builder(store, schema)
                 .migration(Migration.to(schema).drop("Device.vlan").named("drop-vlan"))
-                .open(initial);
+                .load(initial);
 
         assertThat(closing(root).get("/devices/a%2F1").toByteString())
                 .isEqualTo(

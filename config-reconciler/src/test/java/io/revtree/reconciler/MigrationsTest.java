@@ -7,12 +7,13 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Migration;
-import io.revtree.ReconcilerException;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
@@ -333,7 +334,7 @@ class MigrationsTest extends Campuses {
         start(program);
         arrived(program);
         KvStore restored = newStore();
-        ConfigRoot.copy(store, restored);
+        Maintenance.copy(store, restored, progress -> {});
 
         ConfigRoot started = closing(ConfigRoot.builder(restored)
                 .migration(dropping("Switch", "profile").named("v2"))

@@ -7,6 +7,7 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.Maintenance;
 import io.revtree.MergeChoice;
 import io.revtree.RejectedChangeException;
 import io.revtree.Retention;
@@ -361,7 +362,7 @@ class MovedTargetsTest extends Campuses {
         root.put(path("a"), device("a", 1));
         root.reconcilers().retryAll("push"); // moves the cursor
         KvStore other = newStore();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
         onRemoval(target -> {
             throw new IOException("unreachable");

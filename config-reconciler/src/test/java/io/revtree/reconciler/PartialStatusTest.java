@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.status.Arrival;
 import io.revtree.status.Deadline;
 import io.revtree.status.ReconcilerStatus;
@@ -30,7 +31,8 @@ class PartialStatusTest extends Campuses {
         running.close();
         setVlan(root, "s0", 2);
         setVlan(root, "s1", 2);
-        Reconcilers own = root.reconcilers(root.head().region(List.of(container + "s1/**", container + "s3/**")));
+        Reconcilers own =
+                Bridge.CORE.reconcilers(root, root.head().region(List.of(container + "s1/**", container + "s3/**")));
 
         assertThat(own.status("push"))
                 .extracting(ReconcilerStatus::targets, ReconcilerStatus::due)
@@ -66,7 +68,7 @@ class PartialStatusTest extends Campuses {
     }
 
     private static Reconcilers reading(ConfigRoot root, String... patterns) {
-        return root.reconcilers(root.head().region(List.of(patterns)));
+        return Bridge.CORE.reconcilers(root, root.head().region(List.of(patterns)));
     }
 
     @Test
@@ -115,7 +117,7 @@ class PartialStatusTest extends Campuses {
             root.with(CommitOptions.standard().deadline(hour)).put(path(name), device(name, 2));
             root.confirmations().rollback("main");
         }
-        Reconcilers own = root.reconcilers(root.head().region(List.of(path("s1") + "/**")));
+        Reconcilers own = Bridge.CORE.reconcilers(root, root.head().region(List.of(path("s1") + "/**")));
 
         assertThat(own.arrivals("push", List.of("main~3", "main~1")))
                 .map(Arrival::takenBackBy)
@@ -130,7 +132,8 @@ class PartialStatusTest extends Campuses {
         });
         await(() -> rollouts(root).halted() != null);
 
-        assertThat(root.reconcilers(root.head().region(List.of(path("s3") + "/**")))
+        assertThat(Bridge.CORE
+                        .reconcilers(root, root.head().region(List.of(path("s3") + "/**")))
                         .status("push")
                         .rollouts())
                 .extracting("held", "halted", "open")

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
-import io.revtree.ReconcilerException;
+import io.revtree.Maintenance;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
@@ -199,7 +200,7 @@ class ProgressTest extends Campuses {
         CommitObject commit = head();
         apply("s0");
         KvStore copy = newStore();
-        ConfigRoot.copy(store, copy);
+        Maintenance.copy(store, copy, progress -> {});
 
         assertThat(ledgersOf(store).progress("push", commit)).isEqualTo(APPLIED);
         assertThat(ledgersOf(copy).progress("push", commit)).isEqualTo(WAITING);

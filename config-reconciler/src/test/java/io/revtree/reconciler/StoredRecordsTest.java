@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.commit.branch.SideBranch;
@@ -122,7 +123,7 @@ class StoredRecordsTest extends Campuses {
 
         root.reconcilers().passWave("push", ROLLOUT, rollout.wave());
         assertThat(arrived(root)).containsExactly("s0", "s1");
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     @Test

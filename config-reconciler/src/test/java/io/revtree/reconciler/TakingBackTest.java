@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
@@ -192,7 +193,7 @@ class TakingBackTest extends Campuses {
         start(root);
         arrived(root);
         KvStore other = newStore();
-        ConfigRoot.copy(store, other);
+        Maintenance.copy(store, other, progress -> {});
         ConfigRoot copy = closing(ConfigRoot.load(other, Campus.getDefaultInstance()));
         start(copy).close();
         waiting(copy).put(path("s0"), device("s0", 2));

@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
@@ -115,7 +116,7 @@ final class ReconcilerSimulation {
         Network.edit(root, random);
         catchUp(root);
 
-        check(root.verify().isSound(), "the store is damaged");
+        check(Maintenance.verify(root).isSound(), "the store is damaged");
         instances.forEach(Instance::die);
         root.close();
     }
@@ -132,6 +133,7 @@ final class ReconcilerSimulation {
                 .toList();
         model = new Model(
                 ConfigRoot.builder(new InstantStore(state), SCHEMA)
+                        .follow(false)
                         .clock(new SimulatedClock(this::now))
                         .load(Voltha.getDefaultInstance()),
                 devices,
@@ -308,6 +310,7 @@ final class ReconcilerSimulation {
     ConfigRoot open(SimulatedProcess process, KvStore store) {
         long skew = random.nextLong(-plan.skew().toNanos(), plan.skew().toNanos());
         return insist(() -> ConfigRoot.builder(store, SCHEMA)
+                .follow(false)
                 .clock(new SimulatedClock(() -> now().plusNanos(skew)))
                 .cacheBytes(plan.cacheBytes())
                 .pollInterval(POLL)

@@ -163,7 +163,10 @@ final class StagedFleet {
     }
 
     ConfigRoot.Builder builder(KvStore store) {
-        return ConfigRoot.builder(store).clock(new SimulatedClock(this::now)).pollInterval(poll);
+        return ConfigRoot.builder(store)
+                .follow(false)
+                .clock(new SimulatedClock(this::now))
+                .pollInterval(poll);
     }
 
     static Reconciler.Builder<Switch> push(ConfigRoot root) {
@@ -315,6 +318,7 @@ final class StagedFleet {
                 .build();
         KvStore store = store(new SimulatedProcess("admin", scheduler, 1), new CurrentRates(FaultRates.NONE));
         try (ConfigRoot admin = ConfigRoot.builder(store, schema)
+                .follow(false)
                 .clock(new SimulatedClock(this::now))
                 .keyring(keys)
                 .load()) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CommitId;
+import io.revtree.Maintenance;
 import io.revtree.status.Rollout;
 import io.revtree.status.TargetStatus;
 import java.time.Duration;
@@ -203,7 +204,7 @@ class WavesTest {
             fleet.restart(push -> push.waves("none"));
             assertThat(fleet.callsIn(20)).isEqualTo("s2 s3 s4 s5 s6 s7 s8 s9");
             assertThat(fleet.reconcilers().status(PUSH).rollouts()).isNull();
-            assertThat(fleet.root().verify().isSound()).isTrue();
+            assertThat(Maintenance.verify(fleet.root()).isSound()).isTrue();
         });
     }
 

@@ -18,7 +18,7 @@ import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import build.buf.validate.Rule;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.spi.NodeRules.Breach;
 import java.util.ArrayList;
 import java.util.HashMap;

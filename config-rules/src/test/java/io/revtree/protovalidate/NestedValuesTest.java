@@ -83,7 +83,7 @@ class NestedValuesTest {
                 .setRatio(Ratio.newBuilder().setAbove(10).setUnrelated(7))
                 .build();
 
-        assertThat(Samples.refusalOf(() -> tree.put("/", parcel)))
+        assertThat(Samples.refusalOf(() -> tree.replaceSubtree("/", parcel)))
                 .map(Violation::toString)
                 .containsExactlyInAnyOrder(
                         "/ ratio = {\"ratio.above\":10,\"ratio.below\":0}: error evaluating ratio.small: / by zero (cel.error)",

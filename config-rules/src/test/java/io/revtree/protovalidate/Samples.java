@@ -43,7 +43,7 @@ final class Samples {
 
     /** Returns the field and the rule of each violation for which a tree refuses a new root. */
     static List<String> brokenBy(ConfigRoot tree, Message root) {
-        return refusalOf(() -> tree.put("/", root)).stream()
+        return refusalOf(() -> tree.replaceSubtree("/", root)).stream()
                 .map(each -> each.field() + " " + each.rule())
                 .toList();
     }

@@ -87,7 +87,7 @@ class StepLimitTest {
         Net.Builder net = Net.newBuilder();
         List.of("a", "b").forEach(name -> net.addSitesBuilder().setName(name).addAllQuick(upTo(2_600)));
 
-        assertThat(Samples.refusalOf(() -> tree.put("/", net.build())))
+        assertThat(Samples.refusalOf(() -> tree.replaceSubtree("/", net.build())))
                 .extracting(Violation::path)
                 .containsExactly("/sites/b");
 

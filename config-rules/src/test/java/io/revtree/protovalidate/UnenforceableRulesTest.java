@@ -15,7 +15,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.ConfigRoot;
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.protovalidate.samples.FaultyProtos.Children;
 import io.revtree.protovalidate.samples.FaultyProtos.Holder;
 import io.revtree.protovalidate.samples.FaultyProtos.Part;

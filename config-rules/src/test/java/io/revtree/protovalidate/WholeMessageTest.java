@@ -85,7 +85,7 @@ class WholeMessageTest {
                         .as(new TextDescription("seed %s, edit %s:%n%s", SEED, i, after))
                         .isEqualTo(expected);
                 if (!expected.isEmpty()) {
-                    free.put("/", before);
+                    free.replaceSubtree("/", before);
                     refused++;
                 }
             }
@@ -99,7 +99,8 @@ class WholeMessageTest {
         try (ConfigRoot tree = tree(isDynamic, true)) {
             Message root = tree.get("/");
             for (int i = 0; i < EDITS / 10; i++) {
-                tree.with(CommitOptions.standard().ignoreRules()).put("/", randomMessage(root.newBuilderForType(), 4));
+                tree.with(CommitOptions.standard().ignoreRules())
+                        .replaceSubtree("/", randomMessage(root.newBuilderForType(), 4));
                 List<Violation> found = new ArrayList<>();
 
                 tree.head().checkRules(found::add);
@@ -201,7 +202,8 @@ class WholeMessageTest {
             int count = field.isRepeated() ? node.message.getRepeatedFieldCount(field) : 0;
             String removed = count == 0 ? null : child(node, field, random.nextInt(count)).path;
             return removed == null
-                    ? tree -> tree.put(node.path, changed.clearField(field).build())
+                    ? tree -> tree.replaceSubtree(
+                            node.path, changed.clearField(field).build())
                     : tree -> tree.remove(removed);
         }
         if (isChild(field)) {

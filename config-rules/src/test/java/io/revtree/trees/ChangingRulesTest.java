@@ -10,13 +10,13 @@ import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
-import io.revtree.InvalidSchemaException;
 import io.revtree.Migration;
 import io.revtree.Reference;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SchemaMismatchException;
 import io.revtree.Violation;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.trees.changing.EstateProtos.Alarm;
@@ -96,7 +96,7 @@ class ChangingRulesTest {
                 .setExtra(Any.pack(Alarm.newBuilder().setVolume(12).build()))
                 .build();
         try (ConfigRoot root = ConfigRoot.load(store)) {
-            root.put("/", wrong);
+            root.replaceSubtree("/", wrong);
             return List.of();
         } catch (RuleViolationException e) {
             return e.violations().stream().map(Violation::rule).sorted().toList();
@@ -116,7 +116,7 @@ class ChangingRulesTest {
     void annotationsWithoutTheSwitchRefuseNothingAndNoProgramSwitchesThemOn() {
         create(version().without(FLOORS).schema());
 
-        commit(generated().rules().unique("changing.Estate.floors"));
+        commit(generated().rules());
 
         assertThat(stored().hasRules()).isFalse();
         assertStoredFilesAre(generated().build());

@@ -49,7 +49,9 @@ class IdleRulesTest {
         assertThat(logOfOpening(
                         older().rules(),
                         new EstateVersion().rule("Room.size", "uint32 {lte: 9}").schema()))
-                .contains("does not enforce the program's rules on changing.Room.size.", "upgradeSchema");
+                .contains(
+                        "does not enforce the program's rules on changing.Room.size for other writers.",
+                        "upgradeSchema");
     }
 
     @Test

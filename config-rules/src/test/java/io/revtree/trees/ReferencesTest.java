@@ -15,19 +15,19 @@ import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigObserver;
+import io.revtree.ConfigObserver.StoreOperation;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.DuplicateKeyException;
 import io.revtree.InvalidPathException;
-import io.revtree.InvalidSchemaException;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Reference;
 import io.revtree.Schema;
-import io.revtree.StoreOperation;
 import io.revtree.TypeMismatchException;
 import io.revtree.Violation;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.trees.estate.Estate;
@@ -39,6 +39,7 @@ import io.revtree.trees.estate.Shaping;
 import io.revtree.trees.estate.Site;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -248,7 +249,8 @@ class ReferencesTest {
         root.transactVoid(edits -> {
             edits.move("/profiles/guest", "/profiles/visitor");
             if (tries.incrementAndGet() == 1) {
-                root.setField("/", "fallback", "guest");
+                CompletableFuture.runAsync(() -> root.setField("/", "fallback", "guest"))
+                        .join();
             }
         });
 

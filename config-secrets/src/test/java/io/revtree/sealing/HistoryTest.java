@@ -26,8 +26,8 @@ import io.revtree.Keyring;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.Schema;
-import io.revtree.SealedText;
 import io.revtree.Violation;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
 import java.nio.file.Path;
@@ -219,7 +219,8 @@ class HistoryTest {
         root.upgradeSchema("mark");
         root.setField(A, "password", PLAIN + "-main");
 
-        for (ConfigPreview preview : List.of(root.previewMerge("side"), root.previewMerge("main", "side"))) {
+        for (ConfigPreview preview :
+                List.of(root.previewMerge("side"), root.branch("side").previewMerge("main"))) {
             assertThat(preview.conflicts()).hasSize(1);
             assertThat(preview).asString().doesNotContain(PLAIN);
         }

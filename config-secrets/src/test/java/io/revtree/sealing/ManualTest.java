@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.Schema;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
 import io.revtree.store.KvStore;

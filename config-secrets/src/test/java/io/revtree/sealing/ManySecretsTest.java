@@ -65,10 +65,10 @@ class ManySecretsTest {
     @Test
     void anImportSealsEachValueForItsPlaceAndASecondOneChangesNothing() {
         ConfigRoot root = fleets.create();
-        assertThat(progress(() -> root.put("/", fleet(PLAIN)))).containsExactly(SEALED);
+        assertThat(progress(() -> root.replaceSubtree("/", fleet(PLAIN)))).containsExactly(SEALED);
 
         ConfigRoot holder = fleets.keyHolder();
-        assertThat(progress(() -> holder.put("/", fleet(PLAIN)))).containsExactly(SEALED);
+        assertThat(progress(() -> holder.replaceSubtree("/", fleet(PLAIN)))).containsExactly(SEALED);
 
         assertThat(holder.head().commit()).isEqualTo(root.head().commit());
         assertThat(holder.head().revealed().getDeep("/")).isEqualTo(fleet(PLAIN));
@@ -78,9 +78,9 @@ class ManySecretsTest {
     @Tag("ci")
     void aMarkANewKeyAndAMergeUseAllCores() {
         ConfigRoot root = fleets.createUnmarked();
-        root.put("/", fleet(PLAIN));
+        root.replaceSubtree("/", fleet(PLAIN));
         assertThat(progress(fleets::rekey)).containsExactly(SEALED);
-        fleets.writer().branch("work", "main").put("/", fleet("other"));
+        fleets.writer().branch("work", "main").replaceSubtree("/", fleet("other"));
         assertThat(progress(fleets::rekey)).containsExactly(SEALED);
 
         ConfigRoot holder = fleets.keyHolder();
@@ -91,8 +91,8 @@ class ManySecretsTest {
     @Test
     void aRestoreUsesAllCores() {
         ConfigRoot root = fleets.create();
-        root.put("/", fleet(PLAIN));
-        root.put("/", Fleet.getDefaultInstance());
+        root.replaceSubtree("/", fleet(PLAIN));
+        root.replaceSubtree("/", Fleet.getDefaultInstance());
         fleets.rekey();
         ConfigRoot holder = fleets.keyHolder();
 
@@ -107,8 +107,8 @@ class ManySecretsTest {
         Device.Builder device = device("a");
         IntStream.range(0, COUNT).forEach(i -> device.addCommunities(PLAIN + i));
 
-        assertThat(progress(() ->
-                        root.put("/", Fleet.newBuilder().addDevices(device).build())))
+        assertThat(progress(() -> root.replaceSubtree(
+                        "/", Fleet.newBuilder().addDevices(device).build())))
                 .containsExactly(SEALED);
         assertThat(progress(fleets::rekey)).containsExactly(SEALED);
         ConfigRoot holder = fleets.keyHolder();
@@ -151,10 +151,10 @@ class ManySecretsTest {
                 .setValue(login("a", PLAIN).toByteString());
         faulty.getDevicesBuilder(35).addUsers(login("twin", "")).addUsers(login("twin", ""));
 
-        assertThat(refusal(() -> root.put("/", fleet("x".repeat(30)))))
+        assertThat(refusal(() -> root.replaceSubtree("/", fleet("x".repeat(30)))))
                 .hasSize(COUNT)
                 .isSorted();
-        assertThatThrownBy(() -> root.put("/", faulty.build()))
+        assertThatThrownBy(() -> root.replaceSubtree("/", faulty.build()))
                 .isInstanceOf(SecretException.class)
                 .hasMessageContaining("/devices/d40");
     }
@@ -165,7 +165,8 @@ class ManySecretsTest {
         Commit head = root.head().commit();
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> root.put("/", fleet(PLAIN))).isInstanceOf(CommitWithdrawnException.class);
+            assertThatThrownBy(() -> root.replaceSubtree("/", fleet(PLAIN)))
+                    .isInstanceOf(CommitWithdrawnException.class);
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

@@ -113,7 +113,7 @@ class MergesOverDeadlinesTest {
         String commit = waitingPassword(A);
 
         assertRefused("side", commit);
-        assertThat(fleets.keyHolder().previewMerge("side", "main").violations())
+        assertThat(fleets.keyHolder().branch("main").previewMerge("side").violations())
                 .singleElement()
                 .asString()
                 .contains(commit);
@@ -289,7 +289,7 @@ class MergesOverDeadlinesTest {
     @ValueSource(booleans = {true, false})
     void aMergeThatBringsOnlyAnotherTextIsRefused(boolean isMarked) {
         String commit = resealedOnBothBranches(isMarked);
-        assertThat(fleets.keyHolder().previewMerge("side", "main").violations())
+        assertThat(fleets.keyHolder().branch("main").previewMerge("side").violations())
                 .singleElement()
                 .asString()
                 .contains(commit);
@@ -423,7 +423,11 @@ class MergesOverDeadlinesTest {
     void aResealedSecretMayBeRevertedOrRestoredToItsFormerValue() {
         String commit = resealedOnBothBranches(true);
 
-        assertThat(fleets.keyHolder().previewRevert(commit).violations()).isEmpty();
+        assertThat(fleets.keyHolder()
+                        .prepareRevert(commit, conflict -> MergeChoice.LEAVE)
+                        .preview()
+                        .violations())
+                .isEmpty();
         fleets.keyHolder().restore(A, commit + "~1");
 
         assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN + "-a");

@@ -31,11 +31,12 @@ import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
-import io.revtree.LimitExceededException;
 import io.revtree.Schema;
-import io.revtree.SealedText;
 import io.revtree.SecretException;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.LimitExceededException;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.sealing.fleet.Device;
 import io.revtree.sealing.fleet.Fleet;
 import io.revtree.sealing.fleet.Vault;
@@ -87,7 +88,7 @@ class WritingTest {
         assertThat(plain.stream("/devices/c/spares")).containsExactly(login("first", PLAIN));
         assertThat(plain.find("/devices/*/users/*").map(found -> found.message()))
                 .containsExactly(login("anna", PLAIN));
-        assertThat(plain.findAfter("/devices/*/users/*", A).map(found -> found.message()))
+        assertThat(Bridge.CORE.findAfter(plain, "/devices/*/users/*", A).map(found -> found.message()))
                 .containsExactly(login("anna", PLAIN));
     }
 
@@ -103,7 +104,8 @@ class WritingTest {
                 editor -> editor.update(
                         A, next, FieldMask.newBuilder().addPaths("password").build()),
                 editor -> editor.put(A, next),
-                editor -> editor.put("/", Fleet.newBuilder().addDevices(next).build()),
+                editor -> editor.replaceSubtree(
+                        "/", Fleet.newBuilder().addDevices(next).build()),
                 editor -> editor.setField(A, "password", PLAIN),
                 editor -> editor.edit(A, Device.class, old -> next));
 
@@ -144,7 +146,7 @@ class WritingTest {
         root.add("/devices", everywhere("c", PLAIN));
         Commit head = root.head().commit();
 
-        root.put("/", root.get("/", -1));
+        root.replaceSubtree("/", root.get("/", -1));
         root.setField(A, "password", " " + password(root, A) + "\r\n");
 
         assertThat(root.head().commit()).isEqualTo(head);

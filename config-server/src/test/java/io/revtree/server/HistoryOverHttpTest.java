@@ -4,7 +4,7 @@ import static io.revtree.server.ServedNetwork.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.revtree.Collected;
+import io.revtree.Maintenance.Collected;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.examples.access.AdminState;

@@ -58,7 +58,7 @@ class LargeAnswersTest {
                         .setSnmpCommunity(i < 2 ? "hunter" + i : "")
                         .addPorts(Port.newBuilder().setPortNo(i));
             }
-            root.put("/", large.build());
+            root.replaceSubtree("/", large.build());
             whole = root.getDeep("/");
         }
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));

@@ -85,7 +85,7 @@ class LargeTreeTest {
                 }
                 network.addDevices(device);
             }
-            root.put("/", network.build());
+            root.replaceSubtree("/", network.build());
             root.tag("import");
         }
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
-import io.revtree.DeletedBranch;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.Reference;
 import io.revtree.Region;
 import io.revtree.folder.FolderReport;

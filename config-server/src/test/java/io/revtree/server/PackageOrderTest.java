@@ -85,7 +85,8 @@ class PackageOrderTest {
 
     @Test
     void noRequestReachesTheTreePastTheService() {
-        assertThat(uses(type -> LIBRARY.contains(outermost(type))).stream().map(use -> outermost(use.getOriginClass())))
+        assertThat(uses(type -> !type.isRecord() && LIBRARY.contains(outermost(type))).stream()
+                        .map(use -> outermost(use.getOriginClass())))
                 .containsOnly(SERVER + ".RevtreeServer", SERVER + ".AccessFile", SERVER + ".resource.StoreResource");
     }
 }

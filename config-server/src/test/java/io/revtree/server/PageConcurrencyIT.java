@@ -2,7 +2,7 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.Collected;
+import io.revtree.Maintenance.Collected;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.examples.access.Device;

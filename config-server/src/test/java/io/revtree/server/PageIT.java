@@ -2,11 +2,11 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.Collected;
 import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance.Collected;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.examples.Inventory;

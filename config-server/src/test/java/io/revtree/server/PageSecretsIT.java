@@ -16,7 +16,7 @@ import com.google.protobuf.TextFormat;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.Schema;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.server.http.Reply;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.service.request.AdviceCode;
 import java.util.ArrayList;
@@ -199,7 +200,7 @@ final class RequestDraw {
     }
 
     private String proposal() {
-        List<Long> open = twin.root().proposalRecords().list().stream()
+        List<Long> open = Bridge.CORE.proposalRecords(twin.root()).list().stream()
                 .filter(entry -> entry.getState() == Entry.State.OPEN)
                 .map(Entry::getId)
                 .toList();

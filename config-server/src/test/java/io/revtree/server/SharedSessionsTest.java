@@ -2,7 +2,7 @@ package io.revtree.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
@@ -144,7 +144,7 @@ class SharedSessionsTest {
                 .allSatisfy((ref, value) -> assertThat(ref + new String(value, StandardCharsets.ISO_8859_1))
                         .doesNotContain(token, secret, "anna"));
         try (KvStore copy = ServedNetwork.memory()) {
-            ConfigRoot.copy(network.store, copy);
+            Maintenance.copy(network.store, copy, progress -> {});
             assertThat(copy.listRefs("leases/")).isEmpty();
         }
     }

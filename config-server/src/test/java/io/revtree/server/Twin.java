@@ -9,6 +9,7 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.Maintenance;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.store.KvStore;
 import io.revtree.v1.TreeProtos;
@@ -251,7 +252,7 @@ final class Twin implements AutoCloseable {
     }
 
     private String withNames(String text) {
-        return ID.matcher(text.replace(root.storeId(), "<store>")).replaceAll(found -> {
+        return ID.matcher(text.replace(Maintenance.storeId(root), "<store>")).replaceAll(found -> {
             for (int i = 0; i < commits.size(); i++) {
                 if (commits.get(i).id().toString().startsWith(found.group())) {
                     return "<commit-" + i + ">";

@@ -12,6 +12,7 @@ import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.MergeChoice;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.status.TargetQuery;
@@ -114,7 +115,8 @@ final class TwinHistories {
             twin.root()
                     .branch("team/back")
                     .with(CommitOptions.standard().ignoreRules().author("carl").message(message))
-                    .put("/", EstateTree.as(twin.root().head().schema().root(), EstateTree.joined("/", earlier)));
+                    .replaceSubtree(
+                            "/", EstateTree.as(twin.root().head().schema().root(), EstateTree.joined("/", earlier)));
             twin.noteCommits();
         }
     }
@@ -133,7 +135,7 @@ final class TwinHistories {
             sendToBoth(
                     RandomRules.COLLEAGUE,
                     "POST /v1/proposals branch=" + branch + " title=" + (hasHidden ? MARKER : "plain"));
-            one.root().proposalRecords().list().stream()
+            Bridge.CORE.proposalRecords(one.root()).list().stream()
                     .filter(entry -> entry.getBranch().equals(branch))
                     .forEach(entry -> sendToBoth(
                             RandomRules.COLLEAGUE,
@@ -238,7 +240,8 @@ final class TwinHistories {
                     .with(options.ignoreRules()
                             .author(reach == Reach.HIDDEN ? MARKER + i : "carl")
                             .message(hasHidden ? MARKER + random.nextInt() : message));
-            target.put("/", EstateTree.as(target.head().schema().root(), EstateTree.joined("/", after.get(i))));
+            target.replaceSubtree(
+                    "/", EstateTree.as(target.head().schema().root(), EstateTree.joined("/", after.get(i))));
             twin.clock.nextMinute(0);
             twin.noteCommits();
         }

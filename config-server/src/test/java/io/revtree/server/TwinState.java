@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.status.DeadlineStatus;
@@ -55,9 +56,10 @@ record TwinState(
                 waiting,
                 reconcilers,
                 targets,
-                twin.root().proposalRecords().list().stream().collect(Collectors.toMap(Entry::getId, entry -> entry)),
-                twin.root().proposalRecords().list().stream()
-                        .flatMap(entry -> twin.root().proposalRecords().comments().on(entry).stream())
+                Bridge.CORE.proposalRecords(twin.root()).list().stream()
+                        .collect(Collectors.toMap(Entry::getId, entry -> entry)),
+                Bridge.CORE.proposalRecords(twin.root()).list().stream()
+                        .flatMap(entry -> Bridge.CORE.proposalRecords(twin.root()).comments().on(entry).stream())
                         .toList());
     }
 
@@ -205,7 +207,7 @@ record TwinState(
                 && !before.getApprovalsList().containsAll(after.getApprovalsList());
         assertThat(isApproved && isOwn).as("an approval by the proposer").isFalse();
         boolean isDecided = isApproved || (isRejected && !isOwn);
-        boolean hasPlainComment = twin.root().proposalRecords().comments().on(after).stream()
+        boolean hasPlainComment = Bridge.CORE.proposalRecords(twin.root()).comments().on(after).stream()
                 .anyMatch(each -> !each.getIsShared() && !comments.contains(each));
         if (isDecided || hasPlainComment) {
             Commit head = branches.get(before.getBranch());

@@ -1,6 +1,6 @@
 package io.revtree.service;
 
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.memory.WorkMemory;
 
 /** A bound on each structure of some work, which takes nothing from the memory of others. Immutable. */

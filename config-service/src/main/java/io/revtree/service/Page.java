@@ -3,7 +3,7 @@ package io.revtree.service;
 import com.google.protobuf.Message;
 import io.revtree.ContentionException;
 import io.revtree.FoundNode;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;

@@ -1,8 +1,8 @@
 package io.revtree.service;
 
 import io.revtree.Commit;
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import io.revtree.FieldPath;
-import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.PageRequest;

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
-import io.revtree.LimitExceededException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
@@ -15,6 +14,7 @@ import io.revtree.examples.access.Device;
 import io.revtree.examples.access.LogLevel;
 import io.revtree.examples.access.Note;
 import io.revtree.examples.access.Port;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -77,7 +78,7 @@ class BulkEditTest {
     private Outcome overtaken(Write.Bulk bulk, Runnable other) {
         return network.write(new Write.Bulk(bulk.edit(), bulk.where(), nodes -> {
             if (nodes == 1 && tries.incrementAndGet() == 1) {
-                other.run();
+                CompletableFuture.runAsync(other).join();
             }
         }));
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ChangeId;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.service.access.Grant;
@@ -188,7 +189,7 @@ class ProposalCommentsTest {
 
         assertThat(texts("cleo")).hasSize(2);
         assertThat(texts("rita")).containsExactly("one");
-        assertThat(network.root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(network.root).faults()).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Port;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.Proposal.Status;
 import io.revtree.service.access.Grant;
 import io.revtree.service.request.Choices;
@@ -68,7 +69,7 @@ class ProposalStatusTest {
         assertThat(recorded.status()).isEqualTo(Status.TAKEN_BACK);
         assertThat(recorded.state()).isEqualTo(Proposal.State.LANDED);
         assertThat(recorded.reason()).isNull();
-        assertThat(requireNonNull(root.proposalRecords().find(1)).getReason())
+        assertThat(requireNonNull(Bridge.CORE.proposalRecords(root).find(1)).getReason())
                 .as("the stored form, by which records of earlier releases are recognized")
                 .isEqualTo("taken back");
     }

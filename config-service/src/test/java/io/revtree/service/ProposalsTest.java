@@ -17,6 +17,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.Conflict;
+import io.revtree.Maintenance;
 import io.revtree.MergeConflictException;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
@@ -25,6 +26,7 @@ import io.revtree.Schema;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.service.access.Grant;
@@ -208,7 +210,7 @@ class ProposalsTest {
         network.removedLogins.clear();
         network.as("anna").land(id, null, 0);
 
-        assertThat(requireNonNull(root.proposalRecords().find(id)).toString())
+        assertThat(requireNonNull(Bridge.CORE.proposalRecords(root).find(id)).toString())
                 .contains("corp:dora")
                 .doesNotContain("d@corp");
     }
@@ -564,14 +566,14 @@ class ProposalsTest {
         root.collectGarbage();
 
         try (KvStore target = KvStores.open("memory:" + UUID.randomUUID())) {
-            ConfigRoot.copy(network.store, target);
+            Maintenance.copy(network.store, target, progress -> {});
             try (ConfigRoot copy = ConfigRoot.load(target)) {
                 assertThat(network.service(copy, "anna")
                                 .proposals()
                                 .land(id, null, 0)
                                 .kind())
                         .isEqualTo(Outcome.Kind.COMMITTED);
-                assertThat(copy.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(copy).faults()).isEmpty();
             }
         }
     }

@@ -16,6 +16,7 @@ import io.revtree.ChangeId;
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
@@ -162,7 +163,7 @@ class ProposedWriteTest {
                 .isInstanceOf(RuleViolationException.class);
 
         assertThat(root.branches()).containsOnlyKeys("main");
-        assertThat(root.deletedBranches()).isEmpty();
+        assertThat(Maintenance.deletedBranches(root)).isEmpty();
         assertThat(requireNonNull(write("main", RAISE, PROPOSE).proposal()).id())
                 .isEqualTo(1);
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.revtree.CommitCheck;
 import io.revtree.ConfigRoot;
-import io.revtree.FoundNode;
+import io.revtree.ContainerPath;
 import io.revtree.RuleViolationException;
 import io.revtree.examples.access.Device;
 import io.revtree.store.KvStore;
@@ -25,14 +25,16 @@ class ChecksPageTest {
     private static final Path PAGE = Path.of("../docs/guides/checks.md");
     private static final Path THIS_FILE = Path.of("src/test/java/io/revtree/examples/ChecksPageTest.java");
 
+    private static final ContainerPath<Device> DEVICES = ContainerPath.of("/devices", Device.class);
+
     @AutoClose
     private final KvStore store = KvStores.open("memory:");
 
     private ConfigRoot open() {
         CommitCheck vlans = (commit, out) -> {
-            for (FoundNode node : commit.changed("/devices/*")) {
-                if (((Device) node.message()).getVlan() > 4094) {
-                    out.add(node.path(), "vlan", "vlan-range", "a VLAN is at most 4094");
+            for (var device : commit.changed(DEVICES.each())) {
+                if (device.getValue().getVlan() > 4094) {
+                    out.add(device.getKey(), "vlan", "vlan-range", "a VLAN is at most 4094");
                 }
             }
         };

@@ -51,10 +51,7 @@ class LibraryPageTest {
 
     private static void firstProgram(String url, PrintWriter out) {
         try (KvStore store = KvStores.open(url);
-                ConfigRoot root = ConfigRoot.builder(store)
-                        .follow(true)
-                        .serializable(true)
-                        .open(Network.getDefaultInstance())) {
+                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance())) {
             NodePath<Adapter> xgs = ADAPTERS.child("olt-xgs");
             if (!root.exists(xgs)) {
                 root.add(
@@ -66,7 +63,7 @@ class LibraryPageTest {
             root.edit(xgs, adapter -> adapter.toBuilder().setVersion("2.1").build());
             out.println(root.diff("before-upgrade", "main"));
 
-            root.restore(xgs.toString(), "before-upgrade"); // for this adapter alone
+            root.restore(xgs, "before-upgrade"); // for this adapter alone
             out.println("restored: " + root.get(xgs).getVersion());
         }
     }
@@ -76,16 +73,13 @@ class LibraryPageTest {
         String url = "rocksdb:" + folder.resolve("inventory");
         Map<String, Device> devices = new ConcurrentHashMap<>();
         try (KvStore store = KvStores.open(url);
-                ConfigRoot root = ConfigRoot.builder(store)
-                        .follow(true)
-                        .serializable(true)
-                        .open(Network.getDefaultInstance());
+                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance());
                 Reconciler push = Reconciler.builder(root, "push", DEVICES.each())
                         .start(target -> {
                             if (target.isRemoved()) {
-                                devices.remove(target.path());
+                                devices.remove(target.node().key());
                             } else {
-                                devices.put(target.path(), target.wanted());
+                                devices.put(target.node().key(), target.wanted());
                             }
                         })) {
             root.transactVoid(tx -> {
@@ -100,7 +94,7 @@ class LibraryPageTest {
             Arrival arrival = root.reconcilers().await(push.name(), "main", Duration.ofMinutes(1));
 
             assertThat(arrival.isComplete()).isTrue();
-            assertThat(devices).containsOnlyKeys("/devices/olt-01", "/devices/olt-02");
+            assertThat(devices).containsOnlyKeys("olt-01", "olt-02");
             assertThat(devices.values()).extracting(Device::getVlan).containsOnly(1);
         }
         assertIsTested("README.md", 1);

@@ -6,17 +6,21 @@ import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
+import io.revtree.CommitResult;
 import io.revtree.ConfigBranch;
-import io.revtree.ConfigEvent;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ContainerPath;
+import io.revtree.LogQuery;
 import io.revtree.MergeChoice;
 import io.revtree.NodePath;
 import io.revtree.RevisionId;
 import io.revtree.Schema;
+import io.revtree.TypedChange;
+import io.revtree.TypedEvent;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
@@ -31,6 +35,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -40,7 +45,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +72,7 @@ class RecipesTest {
     @Test
     void theRecipesWork() {
         try (KvStore store = KvStores.open("memory:");
-                ConfigRoot root = open(store, INITIAL)) {
+                ConfigRoot root = ConfigRoot.open(store, INITIAL)) {
             root.edit(OLT, adapter -> adapter.toBuilder().setVersion("2.1").build());
             assertThat(version(root)).isEqualTo("2.1");
 
@@ -80,9 +84,9 @@ class RecipesTest {
             }
             assertThat(version(root)).isEqualTo("2.2");
 
-            RevisionId etag = root.head().revision(OLT.toString(), 0);
+            RevisionId etag = root.head().revision(OLT, 0);
             root.transactVoid(tx -> {
-                tx.require(OLT.toString(), 0, etag);
+                tx.require(OLT, 0, etag);
                 tx.update(OLT, edited);
             });
 
@@ -95,10 +99,7 @@ class RecipesTest {
             root.merge("next", conflict -> MergeChoice.THEIRS);
             assertThat(root.exists("/adapters/onu")).isTrue();
 
-            try (Stream<ConfigEvent> history = root.history(OLT.toString())) {
-                history.limit(10).forEach(event -> log.info("{}", event));
-            }
-            Commit version = root.blame(OLT.toString()).get("version");
+            Commit version = root.blame(OLT).get("version");
             assertThat(version).extracting(Commit::author).isNotEqualTo("");
 
             root.transactVoid(tx -> tx.find(DEVICES.each().each("ports", Port.class))
@@ -129,7 +130,7 @@ class RecipesTest {
     @Test
     void thePreviewedChangeLands() {
         try (KvStore store = KvStores.open("memory:");
-                ConfigRoot root = open(store, Inventory.network())) {
+                ConfigRoot root = ConfigRoot.open(store, Inventory.network())) {
             Consumer<ConfigTransaction> edits = tx -> tx.remove("/devices/onu-01-00");
             ConfigPreview preview = root.prepare(edits).preview(); // changes, conflicts, violations
 
@@ -145,9 +146,43 @@ class RecipesTest {
     }
 
     @Test
+    void theHistoryOfADeviceHasTheChangesOfItsPorts() {
+        try (KvStore store = KvStores.open("memory:");
+                ConfigRoot root = ConfigRoot.open(store, Inventory.network())) {
+            root.with(CommitOptions.standard().author("anna")).setField("/devices/olt-01/ports/1", "label", "uplink");
+
+            TypedEvent.Page<Device> page =
+                    root.history(DEVICES.child("olt-01").deep(), LogQuery.ALL.withAuthors("anna"), 50);
+            for (TypedEvent<Device> event : page.events()) {
+                event.changes()
+                        .forEach(change -> log.info("{}: {}", event.commit().message(), change.details()));
+            }
+
+            assertThat(page.events())
+                    .flatMap(TypedEvent::changes)
+                    .flatMap(TypedChange::details)
+                    .map(ConfigChange::path)
+                    .containsExactly("/devices/olt-01/ports/1");
+        }
+    }
+
+    @Test
+    void aDeviceIsFoundByItsSerialNumber() {
+        try (KvStore store = KvStores.open("memory:");
+                ConfigRoot root =
+                        ConfigRoot.builder(store, Inventory.schemaWithRules()).open(Inventory.network())) {
+            String serial = root.get(DEVICES.child("onu-01-00")).getSerialNumber();
+
+            Optional<Device> owner = root.findBy(DEVICES, "serial_number", serial);
+
+            assertThat(owner).map(Device::getId).contains("onu-01-00");
+        }
+    }
+
+    @Test
     void aRebaseDecidesAConflictForTheTransaction() {
         try (KvStore store = KvStores.open("memory:");
-                ConfigRoot root = open(store, INITIAL)) {
+                ConfigRoot root = ConfigRoot.open(store, INITIAL)) {
             String read = root.head().commit().id().toString();
             root.setField("/adapters/olt", "version", "2.1");
             Adapter edited = Adapter.newBuilder().setId("olt").setVersion("2.2").build();
@@ -184,12 +219,8 @@ class RecipesTest {
         }
     }
 
-    private static ConfigRoot open(KvStore store, Network initial) {
-        return ConfigRoot.builder(store).follow(true).serializable(true).open(initial);
-    }
-
     private static int allocate(ConfigRoot root, String id) {
-        int vlan = root.transact(tx -> {
+        CommitResult<Integer> vlan = root.commit(tx -> {
             Set<Integer> used = tx.stream(DEVICES).map(Device::getVlan).collect(Collectors.toSet());
             int free = IntStream.rangeClosed(1, 4094)
                     .filter(each -> !used.contains(each))
@@ -198,15 +229,19 @@ class RecipesTest {
             tx.add(DEVICES, Device.newBuilder().setId(id).setVlan(free).build());
             return free;
         });
-        return vlan;
+        assertThat(root.at(vlan.commit().orElseThrow().id())
+                        .get(DEVICES.child(id))
+                        .getVlan())
+                .isEqualTo(vlan.value());
+        return vlan.value();
     }
 
     @Test
     void concurrentAllocationsOfTwoRootsGetDifferentNumbers() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try (KvStore store = KvStores.open("memory:");
-                ConfigRoot one = open(store, INITIAL);
-                ConfigRoot other = open(store, INITIAL)) {
+                ConfigRoot one = ConfigRoot.open(store, INITIAL);
+                ConfigRoot other = ConfigRoot.open(store, INITIAL)) {
             List<Callable<Integer>> calls = IntStream.range(0, 16)
                     .<Callable<Integer>>mapToObj(i -> () -> allocate(i % 2 == 0 ? one : other, "rack/" + i))
                     .toList();

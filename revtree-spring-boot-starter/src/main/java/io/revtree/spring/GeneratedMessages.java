@@ -2,7 +2,7 @@ package io.revtree.spring;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 
@@ -19,7 +19,7 @@ final class GeneratedMessages {
     /**
      * Returns the default instance of a generated class.
      *
-     * @throws InvalidSchemaException if protoc did not generate the class
+     * @throws io.revtree.ConfigException if protoc did not generate the class
      */
     static Message defaultInstance(Class<?> type) {
         try {

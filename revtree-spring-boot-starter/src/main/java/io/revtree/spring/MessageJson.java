@@ -2,8 +2,7 @@ package io.revtree.spring;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
-import io.revtree.ConflictValue;
-import io.revtree.ConflictValues;
+import io.revtree.Conflict;
 import io.revtree.FieldValue;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.LinkedHashMap;
@@ -51,8 +50,8 @@ final class MessageJson {
     }
 
     /** Returns the values of a conflict by their sides; null where a side has none. */
-    static Map<String, @Nullable ConflictValue> sides(ConflictValues values) {
-        Map<String, @Nullable ConflictValue> sides = new LinkedHashMap<>();
+    static Map<String, Conflict.@Nullable Value> sides(Conflict.Values values) {
+        Map<String, Conflict.@Nullable Value> sides = new LinkedHashMap<>();
         sides.put("base", values.base());
         sides.put("ours", values.ours());
         sides.put("theirs", values.theirs());

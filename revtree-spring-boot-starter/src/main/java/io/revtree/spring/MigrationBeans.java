@@ -1,8 +1,8 @@
 package io.revtree.spring;
 
 import io.revtree.ConfigRoot;
-import io.revtree.InvalidNameException;
 import io.revtree.Migration;
+import io.revtree.internal.fault.InvalidNameException;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;

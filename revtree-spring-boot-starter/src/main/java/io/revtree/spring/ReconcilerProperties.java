@@ -35,6 +35,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param excuseAbsent whether confirmations, waits and the order of wave-by leave absent targets out
  * @param identity the field by which the method finds a device, so that replacing its node is a move; "none" removes it
  * @param canaryPer field whose values, or whose elements, each get a canary of their own
+ * @param ignoring fields whose changes make no target due, such as a status that the method stores; "none" removes them
  */
 public record ReconcilerProperties(
         @DefaultValue("true") boolean enabled,
@@ -58,11 +59,12 @@ public record ReconcilerProperties(
         @Nullable String window,
         @DefaultValue("false") boolean excuseAbsent,
         @Nullable String identity,
-        @Nullable String canaryPer) {
+        @Nullable String canaryPer,
+        @Nullable List<String> ignoring) {
 
     static final ReconcilerProperties DEFAULTS = new ReconcilerProperties(
             true, null, null, null, null, null, null, null, false, false, true, null, null, null, null, null, null,
-            null, null, false, null, null);
+            null, null, false, null, null, null);
 
     /**
      * The pause after a failure, which doubles with each attempt.
@@ -100,6 +102,7 @@ public record ReconcilerProperties(
                 .excuseAbsent(excuseAbsent);
         Optional.ofNullable(branch).ifPresent(builder::branch);
         Optional.ofNullable(identity).ifPresent(builder::identity);
+        Optional.ofNullable(ignoring).ifPresent(fields -> fields.forEach(builder::ignoring));
         Optional.ofNullable(instance).ifPresent(builder::instance);
         Optional.ofNullable(concurrency).ifPresent(builder::concurrency);
         Optional.ofNullable(timeout).ifPresent(builder::timeout);

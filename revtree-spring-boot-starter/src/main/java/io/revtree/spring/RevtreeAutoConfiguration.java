@@ -3,19 +3,18 @@ package io.revtree.spring;
 import com.google.protobuf.Message;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
-import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
 import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.client.spring.RevtreeClientAutoConfiguration;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.spi.SecretCipher;
 import io.revtree.spring.StoreOpener.InitializedDatabase;
 import io.revtree.status.Confirmations;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import java.nio.file.Path;
-import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
@@ -35,7 +34,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
-/** Opens the tree that {@code revtree.url} and {@code revtree.root-type} name, and creates it if there is none. */
+/** Opens the tree that {@code revtree.url} and {@code revtree.root-type} name, and by default creates it if there is none. */
 @AutoConfiguration(after = RevtreeClientAutoConfiguration.class)
 @Conditional(OpensTree.class)
 @EnableConfigurationProperties(RevtreeProperties.class)
@@ -93,7 +92,7 @@ public final class RevtreeAutoConfiguration {
         }
         Message initial = GeneratedMessages.defaultInstance(type);
         Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
-        ConfigRoot.Builder builder = ConfigRoot.builder(store, schema).follow(properties.follow());
+        ConfigRoot.Builder builder = ConfigRoot.builder(store, schema);
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {
@@ -101,7 +100,7 @@ public final class RevtreeAutoConfiguration {
         }
         observers.orderedStream().forEach(builder::observer);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.open(initial);
+        return properties.create() ? builder.open(initial) : builder.load(initial);
     }
 
     /** Returns the schema of the root type, with the key for a new tree. An existing tree keeps its own key. */
@@ -142,11 +141,19 @@ public final class RevtreeAutoConfiguration {
         return builder -> keyring.ifAvailable(builder::keyring);
     }
 
-    /** Applies {@code revtree.serializable}, also to a root that the application builds. Other customizers can override it. */
+    /** Applies {@code revtree.follow} and {@code revtree.serializable}, also to a root that the application builds. Other customizers can override them. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
-    ConfigRootCustomizer revtreeSerializableCustomizer(RevtreeProperties properties) {
-        return builder -> Optional.ofNullable(properties.serializable()).ifPresent(builder::serializable);
+    ConfigRootCustomizer revtreeConsistencyCustomizer(RevtreeProperties properties) {
+        // A default must not undo the choice that such a root has made on its builder.
+        return builder -> {
+            if (!properties.follow()) {
+                builder.follow(false);
+            }
+            if (!properties.serializable()) {
+                builder.serializable(false);
+            }
+        };
     }
 
     /** Ends the start if the key file is that of another tree, also with lazy initialization. */

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigSnapshot;
-import io.revtree.ConflictValues;
+import io.revtree.Conflict;
 import io.revtree.FieldPath;
 import io.revtree.FieldValue;
 import io.revtree.RevisionId;
@@ -38,7 +38,7 @@ final class RevtreeJacksonModule extends SimpleModule {
         super("revtree");
         this.json = json;
         addSerializer(Message.class, new MessageSerializer(json));
-        addSerializer(ConflictValues.class, new ConflictValuesSerializer());
+        addSerializer(Conflict.Values.class, new ConflictValuesSerializer());
         addSerializer(FieldValue.class, new FieldValueSerializer());
         addSerializer(FieldPath.class, ToStringSerializer.instance);
         addSerializer(ChangeId.class, ToStringSerializer.instance);
@@ -68,14 +68,14 @@ final class RevtreeJacksonModule extends SimpleModule {
         });
     }
 
-    private static final class ConflictValuesSerializer extends StdSerializer<ConflictValues> {
+    private static final class ConflictValuesSerializer extends StdSerializer<Conflict.Values> {
 
         ConflictValuesSerializer() {
-            super(ConflictValues.class);
+            super(Conflict.Values.class);
         }
 
         @Override
-        public void serialize(ConflictValues values, JsonGenerator generator, SerializationContext provider) {
+        public void serialize(Conflict.Values values, JsonGenerator generator, SerializationContext provider) {
             provider.writeValue(generator, MessageJson.sides(values));
         }
     }

@@ -19,7 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
  * @param keepDeadlines whether the application also rolls back the unconfirmed commits of other processes and of its own earlier runs
- * @param serializable whether each transaction acts as if it had run alone at the moment of its commit; by default not, with a warning at the first outdated read
+ * @param serializable whether each transaction acts as if it had run alone at the moment of its commit
+ * @param create whether the application creates the tree if the store has none. Without that, an emptied store or a mistyped URL fails the start
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -31,8 +32,9 @@ public record RevtreeProperties(
         @Nullable String keyFile,
         @Nullable String publicKey,
         @DefaultValue Map<String, ReconcilerProperties> reconcilers,
-        @DefaultValue("false") boolean keepDeadlines,
-        @Nullable Boolean serializable) {
+        @DefaultValue("true") boolean keepDeadlines,
+        @DefaultValue("true") boolean serializable,
+        @DefaultValue("true") boolean create) {
 
     /**
      * Retention policy for old commits. Without {@code commits} and {@code age}, nothing is pruned.

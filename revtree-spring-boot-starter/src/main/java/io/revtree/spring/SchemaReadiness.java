@@ -14,8 +14,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Takes an instance out of service when its schema no longer fits the root's branch, as after a conversion by a newer release. Its reads
- * would show old values for ever. Liveness stays as it is, because the same release could not start again. Thread-safe.
+ * Takes an instance out of service when its schema no longer fits the root's branch, as after a conversion by a newer release. It can
+ * neither read nor write any more. Liveness stays as it is, because the same release could not start again. Thread-safe.
  */
 final class SchemaReadiness
         implements ConfigRootCustomizer, SmartInitializingSingleton, ApplicationListener<AvailabilityChangeEvent<?>> {

@@ -101,8 +101,7 @@ class ConfigCheckTest {
 
         @Bean
         ConfigRoot root(KvStore store, List<ConfigObserver> observers, List<ConfigRootCustomizer> customizers) {
-            ConfigRoot.Builder builder =
-                    ConfigRoot.builder(store, Inventory.schemaWithRules()).follow(true);
+            ConfigRoot.Builder builder = ConfigRoot.builder(store, Inventory.schemaWithRules());
             observers.forEach(builder::observer); // the metrics
             customizers.forEach(customizer -> customizer.customize(builder)); // the checks
             return builder.open(Network.newBuilder().setName("lab").build());

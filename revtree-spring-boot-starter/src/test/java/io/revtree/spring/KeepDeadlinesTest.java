@@ -19,14 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** An application that starts while a commit of an earlier run is overdue. */
-@ExtendWith(OutputCaptureExtension.class)
 class KeepDeadlinesTest {
 
     private final String url = "memory:" + UUID.randomUUID();
@@ -57,12 +53,11 @@ class KeepDeadlinesTest {
 
     @Test
     @Tag("ci")
-    void byDefaultTheCommitIsOnlyReported(CapturedOutput log) {
-        application.run(context -> {
+    void withoutKeepingTheCommitIsOnlyReported() {
+        application.withPropertyValues("revtree.keep-deadlines=false").run(context -> {
             ConfigRoot root = context.getBean(ConfigRoot.class);
 
             assertThat(context.getBean(DeadlineLifecycle.class).isRunning()).isFalse();
-            assertThat(log.getAll()).contains(overdue, "revtree.keep-deadlines=true");
             assertThat(HealthDetails.of(root, null)).containsEntry("overdueCommits", List.of(overdue));
             MeterRegistry metrics = context.getBean(MeterRegistry.class);
             await().atMost(Duration.ofMinutes(1))
@@ -83,8 +78,8 @@ class KeepDeadlinesTest {
     }
 
     @Test
-    void withThePropertyTheCommitIsTakenBack(CapturedOutput log) {
-        application.withPropertyValues("revtree.keep-deadlines=true").run(context -> {
+    void theCommitIsRolledBack() {
+        application.run(context -> {
             ConfigRoot root = context.getBean(ConfigRoot.class);
 
             await().atMost(Duration.ofMinutes(1))
@@ -92,7 +87,6 @@ class KeepDeadlinesTest {
 
             assertThat(root.refresh().exists("/adapters/a")).isFalse();
             assertThat(HealthDetails.of(root, null)).doesNotContainKey("overdueCommits");
-            assertThat(log.getAll()).doesNotContain("revtree.keep-deadlines=true");
         });
     }
 }

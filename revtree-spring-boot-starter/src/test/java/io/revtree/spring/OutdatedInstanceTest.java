@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
@@ -74,7 +73,7 @@ class OutdatedInstanceTest {
     }
 
     @Test
-    void itsReadsGoOnAndItsWritesAreUnavailable() {
+    void itsReadsAndWritesAreUnavailable() {
         application.withPropertyValues("revtree.follow=false").run(context -> {
             MockMvc client = MockMvcBuilders.standaloneSetup(new TillController(context.getBean(ConfigRoot.class)))
                     .setControllerAdvice(context.getBean(FaultResponses.class))
@@ -87,7 +86,7 @@ class OutdatedInstanceTest {
             convert(context);
 
             client.perform(put("/tills/2")).andExpect(status().isServiceUnavailable());
-            client.perform(get("/tills")).andExpect(content().string("1"));
+            client.perform(get("/tills")).andExpect(status().isServiceUnavailable());
             assertThat(isReady(context)).isFalse();
         });
     }

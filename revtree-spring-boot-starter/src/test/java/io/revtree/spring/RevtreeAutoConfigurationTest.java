@@ -8,6 +8,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
+import io.revtree.NoTreeException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Pruned;
 import io.revtree.examples.access.Adapter;
@@ -50,13 +51,20 @@ class RevtreeAutoConfigurationTest {
     }
 
     @Test
-    void aPropertyMakesAllTransactionsSerializable() {
+    void transactionsAreSerializableUnlessAPropertySaysOtherwise() {
         application.run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
-                .isZero());
+                .isOne());
         application
-                .withPropertyValues("revtree.serializable=true")
+                .withPropertyValues("revtree.serializable=false")
                 .run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
-                        .isOne());
+                        .isZero());
+    }
+
+    @Test
+    void anEmptyStoreFailsTheStartupIfNoTreeMayBeCreated() {
+        application
+                .withPropertyValues("revtree.create=false")
+                .run(context -> assertThat(context).getFailure().hasRootCauseInstanceOf(NoTreeException.class));
     }
 
     @Test

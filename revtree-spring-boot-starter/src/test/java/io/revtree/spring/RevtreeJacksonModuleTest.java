@@ -7,11 +7,8 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
-import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.FieldValue;
-import io.revtree.LeafChange;
 import io.revtree.Schema;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.AdapterConfig;
@@ -81,10 +78,9 @@ class RevtreeJacksonModuleTest {
             assertThat(mapper.writeValueAsString(new Conflict("/adapters/a", "", null, ADAPTER, null)))
                     .contains("\"ours\":" + TEXT);
             FieldValue id = Schema.of(ADAPTER).get(ADAPTER, FieldPath.parse("id"));
-            assertThat(mapper.writeValueAsString(new LeafChange("/adapters/a", LeafChange.Kind.ADDED, null, id)))
-                    .contains("\"after\":{\"field\":\"id\",\"json\":", "\"pointer\":\"/id\"}");
+            assertThat(mapper.writeValueAsString(id)).contains("\"field\":\"id\",\"json\":", "\"pointer\":\"/id\"}");
             assertThat(mapper.writeValueAsString(id.path())).isEqualTo("\"id\"");
-            ConflictValues values = ConflictValues.of(null, new ConflictValue("id", "/id", 0, "1"), null);
+            Conflict.Values values = Conflict.Values.of(null, new Conflict.Value("id", "/id", 0, "1"), null);
             assertThat(mapper.writeValueAsString(
                             new Conflict("/adapters/a", "id", ADAPTER, ADAPTER, ADAPTER, values, null)))
                     .contains("\"values\":{\"base\":null,\"ours\":{", "\"pointer\":\"/id\"");

@@ -1,6 +1,6 @@
 package io.revtree.cli.admin;
 
-import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.terminal.Output;
 import io.revtree.store.KvStore;
@@ -25,7 +25,7 @@ public final class CompressCommand extends StoreCommand {
     @Override
     protected void run(Output out) {
         try (KvStore store = KvStores.open(store().urlToWrite())) {
-            ConfigRoot.compress(store, !off);
+            Maintenance.compress(store, !off);
         }
     }
 }

@@ -2,7 +2,8 @@ package io.revtree.cli.admin;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
-import io.revtree.CopyProgress;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.CopyProgress;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.StoreUrls;
 import io.revtree.cli.command.Subcommand;
@@ -57,7 +58,7 @@ public final class CopyCommand extends Subcommand {
     static void copy(String from, String to, boolean isBackup, Terminal terminal, Output out) {
         try (KvStore source = KvStores.open(from);
                 KvStore target = openTarget(to, source)) {
-            CopyProgress copied = ConfigRoot.copy(
+            CopyProgress copied = Maintenance.copy(
                     source,
                     target,
                     new ProgressPrinter<>(
@@ -113,6 +114,7 @@ public final class CopyCommand extends Subcommand {
         List<String> branches = StoredRefs.branches(copy).toList();
         boolean usesMain = branches.isEmpty() || branches.contains(StoreAddress.MAIN);
         return ConfigRoot.builder(copy)
+                .follow(false)
                 .branch(usesMain ? StoreAddress.MAIN : branches.get(0))
                 .load();
     }

@@ -1,8 +1,9 @@
 package io.revtree.cli.admin;
 
-import io.revtree.CollectOptions;
-import io.revtree.CollectProgress;
-import io.revtree.Collected;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.CollectProgress;
+import io.revtree.Maintenance.Collected;
 import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.terminal.Output;
@@ -39,8 +40,9 @@ public final class GcCommand extends StoreCommand {
             throw usage("--rate must be at least 1, not " + rate);
         }
         try (OpenTree tree = open(dryRun)) {
-            Collected collected = tree.root()
-                    .collectGarbage(CollectOptions.standard()
+            Collected collected = Maintenance.collectGarbage(
+                    tree.root(),
+                    CollectOptions.standard()
                             .withDryRun(dryRun)
                             .withObjectsPerSecondMax(rate == null ? 0 : rate)
                             .withProgress(new ProgressPrinter<>(terminal(), GcCommand::text)));

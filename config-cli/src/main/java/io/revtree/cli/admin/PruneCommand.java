@@ -2,7 +2,8 @@ package io.revtree.cli.admin;
 
 import io.revtree.Commit;
 import io.revtree.ConfigException;
-import io.revtree.PruneProgress;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.PruneProgress;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.cli.command.OpenTree;
@@ -101,11 +102,11 @@ public final class PruneCommand extends StoreCommand {
                             + " to be dropped");
             String warning = dryRun ? null : warningOfLoss(retention, existing);
             if (warning != null) {
-                ask(tree.root().previewPrune(retention, progressPrinter), warning);
+                ask(Maintenance.previewPrune(tree.root(), retention, progressPrinter), warning);
             }
             Pruned pruned = dryRun
-                    ? tree.root().previewPrune(retention, progressPrinter)
-                    : tree.root().prune(retention, progressPrinter);
+                    ? Maintenance.previewPrune(tree.root(), retention, progressPrinter)
+                    : Maintenance.prune(tree.root(), retention, progressPrinter);
             if (!dryRun) {
                 landed("the commits were dropped");
             }

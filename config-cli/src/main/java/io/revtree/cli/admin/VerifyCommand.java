@@ -1,9 +1,9 @@
 package io.revtree.cli.admin;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.VerifyProgress;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
-import io.revtree.VerifyProgress;
 import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.command.StoreUrls;
 import io.revtree.cli.terminal.CommandFault;
@@ -58,7 +58,7 @@ public final class VerifyCommand extends StoreCommand {
     @Option(
             names = "--commits",
             description = "Print the ids of the affected commits below each fault, newest first, at most "
-                    + VerifyFault.HARMED_MAX + " of them.")
+                    + Verification.Fault.HARMED_MAX + " of them.")
     private boolean commits;
 
     @Override
@@ -76,7 +76,7 @@ public final class VerifyCommand extends StoreCommand {
                             : (dryRun ? " would become" : " became")
                                     + " what the other store holds, which may be older"));
         }
-        for (VerifyFault fault : found.faults()) {
+        for (Verification.Fault fault : found.faults()) {
             out.line(fault.toString());
             if (commits) {
                 printHarmed(fault, out);
@@ -121,7 +121,7 @@ public final class VerifyCommand extends StoreCommand {
         return dryRun ? "it would be deleted" : "it was deleted";
     }
 
-    private static void printHarmed(VerifyFault fault, Output out) {
+    private static void printHarmed(Verification.Fault fault, Output out) {
         fault.harmed().forEach(commit -> out.line("  " + commit));
         long unlisted = fault.commits() - fault.harmed().size();
         if (unlisted > 0) {
@@ -131,7 +131,7 @@ public final class VerifyCommand extends StoreCommand {
 
     private Verification verify() {
         try (KvStore store = KvStores.open(repairs ? store().urlToWrite() : store().urlToRead())) {
-            return repairs ? ConfigRoot.repairRecords(store, progress()) : ConfigRoot.verify(store, progress());
+            return repairs ? ConfigRoot.repairRecords(store, progress()) : Maintenance.verify(store, progress());
         }
     }
 
@@ -139,8 +139,8 @@ public final class VerifyCommand extends StoreCommand {
         try (KvStore store = KvStores.open(dryRun ? store().urlToRead() : store().url());
                 KvStore other = KvStores.open(StoreUrls.withOption(from, "readonly", "true"))) {
             return dryRun
-                    ? ConfigRoot.previewRepair(store, other, progress())
-                    : ConfigRoot.repair(store, other, progress());
+                    ? Maintenance.previewRepair(store, other, progress())
+                    : Maintenance.repair(store, other, progress());
         }
     }
 

@@ -3,7 +3,6 @@ package io.revtree.cli.format;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
 import io.revtree.FieldPath;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.proto.value.ShortSecrets;
@@ -84,7 +83,7 @@ public final class ConflictLines {
         return conflict.path() + (field.steps().isEmpty() ? "" : " " + field);
     }
 
-    private static List<@Nullable ConflictValue> values(Conflict conflict) {
+    private static List<Conflict.@Nullable Value> values(Conflict conflict) {
         return Arrays.asList(
                 conflict.values().base(),
                 conflict.values().ours(),
@@ -92,7 +91,7 @@ public final class ConflictLines {
     }
 
     /** Returns the field of the values. Without deep merges, a conflict can name a part of a map's value, but not its key. */
-    private static FieldPath field(Conflict conflict, List<@Nullable ConflictValue> values) {
+    private static FieldPath field(Conflict conflict, List<Conflict.@Nullable Value> values) {
         List<FieldPath.Step> steps = FieldPath.parse(conflict.field()).steps();
         int length = values.stream()
                 .filter(Objects::nonNull)
@@ -103,7 +102,7 @@ public final class ConflictLines {
     }
 
     private static String sides(Conflict conflict, Json json) {
-        List<@Nullable ConflictValue> values = values(conflict);
+        List<Conflict.@Nullable Value> values = values(conflict);
         if (!conflict.field().isEmpty() && values.stream().allMatch(Objects::isNull)) {
             return "changed in a field that was removed, or that the schema cannot show";
         }
@@ -118,7 +117,7 @@ public final class ConflictLines {
                         .toList();
         List<String> sides = new ArrayList<>();
         for (int side = 0; side < SIDES.size(); side++) {
-            ConflictValue value = values.get(side);
+            Conflict.Value value = values.get(side);
             sides.add(SIDES.get(side) + " " + excerpt(texts.get(side), texts)
                     + (value == null ? "" : note(value, field)));
         }
@@ -130,7 +129,7 @@ public final class ConflictLines {
     }
 
     /** Returns a remark with the length of a run that is cut, and with the steps in which a side's place differs. */
-    private static String note(ConflictValue value, FieldPath field) {
+    private static String note(Conflict.Value value, FieldPath field) {
         List<String> notes = new ArrayList<>();
         if (value.count() > 1 && ShortSecrets.in(value.json()).length() > VALUE_CHARS_MAX) {
             notes.add(value.count() + " elements");

@@ -1,9 +1,9 @@
 package io.revtree.cli.proto;
 
 import com.google.protobuf.TextFormat;
-import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package io.revtree.cli.read;
 
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Message;
-import io.revtree.SealedText;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.service.text.Text;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.revtree.cli.read;
 
-import io.revtree.SealedText;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.PrivateOutput;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
 import io.revtree.service.Unrevealed;

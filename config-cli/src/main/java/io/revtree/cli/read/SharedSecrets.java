@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.FoundNode;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.service.NodeReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.revtree.cli.refs;
 
-import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;

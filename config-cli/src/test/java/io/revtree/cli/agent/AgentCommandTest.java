@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.RunningCommand;
 import io.revtree.cli.ShownSession;
@@ -69,7 +70,7 @@ class AgentCommandTest {
                         cli.file("fleet.proto", PROTO).toString())
                 .commit();
         try (KvStore first = KvStores.open("rocksdb:" + cli.store())) {
-            var _ = ConfigRoot.copy(first, store, progress -> {});
+            var _ = Maintenance.copy(first, store, progress -> {});
         }
         cli.with("REVTREE_STORE", address).runWith(TREE, "import", "-").commit();
         root = ConfigRoot.load(store);

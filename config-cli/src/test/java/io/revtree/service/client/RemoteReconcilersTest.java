@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;

@@ -20,7 +20,7 @@ import io.revtree.ChangeId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.ConflictValues;
+import io.revtree.Conflict;
 import io.revtree.LogQuery;
 import io.revtree.MergeConflictException;
 import io.revtree.PageRequest;
@@ -101,7 +101,7 @@ class SameAnswersTest {
 
     /** Returns all that an answer has. A message shows its bytes, and the names and types of its schema. */
     private static String shown(@Nullable Object answer, TreeService service) {
-        if (answer instanceof ConflictValues values) {
+        if (answer instanceof Conflict.Values values) {
             return Arrays.asList(values.base(), values.ours(), values.theirs()).toString();
         }
         if (answer instanceof Message message) {

@@ -5,7 +5,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
-import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
@@ -17,8 +16,10 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ConfigView;
 import io.revtree.FieldPath;
+import io.revtree.FoundNode;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
+import io.revtree.NodePath;
 import io.revtree.NodePattern;
 import io.revtree.PreparedCommit;
 import io.revtree.Region;
@@ -30,6 +31,8 @@ import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SchemaHazards;
 import io.revtree.internal.proto.evolution.SchemaMigration;
+import io.revtree.internal.proto.evolution.SecretChanges;
+import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.extension.Renumbering;
 import io.revtree.internal.proto.extension.SchemaStep;
 import io.revtree.internal.proto.rewrite.Steps;
@@ -45,6 +48,8 @@ import io.revtree.internal.workflow.deadline.Listing;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.lang.reflect.Constructor;
 import java.util.Collection;
@@ -88,6 +93,9 @@ public interface Bridge {
     /** Checks a typed pattern against the schema of a view, and returns it for the methods that take a string. */
     String checked(ConfigView view, NodePattern<?> pattern);
 
+    /** Returns the typed path of a node in a view of the core, which equals the one that its user would build. */
+    <M extends Message> NodePath<M> typedPath(ConfigView view, ConfigPath path, Class<M> type);
+
     /** Returns the public form of a stored schema, for the other classes of this package. */
     Schema stored(TreeSchema schema);
 
@@ -96,9 +104,14 @@ public interface Bridge {
         return NestedValue.of(ValueTypes.of(CORE.compiled(schema)), node);
     }
 
-    /** Returns the leaves that {@link Schema#leaves} returns, with all that is known of their values. */
+    /** Returns the smallest differences within a changed node, in the order of its JSON; none if it was added or removed. */
     static List<ChangedLeaf> leaves(Schema schema, ConfigChange change) {
         return LeafDiff.of(ValueTypes.of(CORE.compiled(schema)), change);
+    }
+
+    /** Returns how the secrets of two stored versions of a schema differ. */
+    static SecretChanges secretChanges(Schema older, Schema newer) {
+        return SecretComparison.changes(CORE.compiled(older), CORE.compiled(newer));
     }
 
     /** Returns whether a newer schema gives a field or an enum value another name. */
@@ -286,7 +299,7 @@ public interface Bridge {
     Fleet fleet(ConfigRoot root, Region readable, FleetQuery query);
 
     /**
-     * Returns {@link ConfigRoot#reconcilers(Region)} for a server.
+     * Returns {@link #reconcilers(ConfigRoot, Region)} for a server.
      *
      * @param isProtected whether a commit has changed nodes that only a proposal may change on a branch, so that its revert is a proposal too
      * @param steered the names of the reconcilers whose waves and halts the caller sees, without their hidden parts
@@ -410,4 +423,45 @@ public interface Bridge {
     static long rollsBack(Commit commit) {
         return CommitObject.rollsBack(commit.transactionId());
     }
+
+    /** Returns whether a root was given private keys. */
+    boolean hasKeyring(ConfigRoot root);
+
+    /** Returns the records of proposals. The service judges rights and approvals. */
+    ProposalRecords proposalRecords(ConfigRoot root);
+
+    /** Returns the reconcilers with only some of their targets, which alone are listed, counted and retried. */
+    Reconcilers reconcilers(ConfigRoot root, Region targets);
+
+    /**
+     * Returns the confirmations for a caller who sees a region. Commits of others that changed nothing in it do not exist for the caller, and
+     * texts that can tell of other nodes are left out.
+     */
+    Confirmations confirmations(ConfigRoot root, String caller, Region visible);
+
+    /**
+     * Prepares a merge whose commit is announced before it is sent. A caller that records the id can tell after a crash whether it has landed.
+     *
+     * @param announcer gets the new head of each attempt, while other commits of the branch wait. If it throws, nothing is sent
+     */
+    PreparedCommit prepareAnnouncedMerge(ConfigBranch branch, String revision, Consumer<Commit> announcer);
+
+    /** Returns options with the rights of the author. Other options cannot remove the guard. The rollback of an unconfirmed commit has none. */
+    CommitOptions guardedBy(CommitOptions options, CommitGuard rights);
+
+    /**
+     * Returns the first place at which a message has something that a snapshot would hide; null if it has only visible nodes, and the keys of
+     * those above them.
+     *
+     * @param path the node that the message is for; or a container, for a new child of it
+     */
+    @Nullable
+    String firstHidden(ConfigSnapshot state, String path, Message message);
+
+    /** Continues a search after a path, without reading the nodes before it. There need not be a node at that path. */
+    Stream<FoundNode> findAfter(ConfigSnapshot state, String pattern, String after);
+
+    /** Returns the first changed place in one region and outside of another; null if there is none. Other places are not compared. */
+    @Nullable
+    String firstChange(ConfigDiff diff, Region in, Region notIn);
 }

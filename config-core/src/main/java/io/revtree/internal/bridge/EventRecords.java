@@ -17,7 +17,7 @@ import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.proposal.ProposalProtos;
 import io.revtree.status.RolloutHalt;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -88,7 +88,7 @@ public final class EventRecords {
     }
 
     /** Calls back when a branch or a side branch may have moved. The callback must not block, and may be missed. */
-    public Registration watch(Runnable moved) {
+    public RefSubscription watch(Runnable moved) {
         return repository.store().watchRefs(HeadRef.PREFIX, hint -> moved.run());
     }
 

@@ -35,7 +35,7 @@ public final class SentSchemas {
     /**
      * Returns the schema with a {@link #storedForm}.
      *
-     * @throws io.revtree.UnreadableTreeException if it requires a feature of a later release
+     * @throws io.revtree.internal.fault.UnreadableTreeException if it requires a feature of a later release
      */
     public static Schema ofStoredForm(byte[] bytes) {
         return Bridge.CORE.stored(TreeSchema.ofStored(bytes));

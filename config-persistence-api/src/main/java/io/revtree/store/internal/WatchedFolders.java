@@ -1,6 +1,6 @@
 package io.revtree.store.internal;
 
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +23,7 @@ public final class WatchedFolders {
     }
 
     /** Counts a listener until the result is closed, which closes the listener too. */
-    public Registration add(String prefix, Registration listener) {
+    public RefSubscription add(String prefix, RefSubscription listener) {
         count(prefix, 1);
         AtomicBoolean closed = new AtomicBoolean();
         return () -> {

@@ -2,7 +2,7 @@ package io.revtree.store.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import org.junit.jupiter.api.Test;
 
 class WatchedFoldersTest {
@@ -11,9 +11,9 @@ class WatchedFoldersTest {
 
     @Test
     void aFolderIsPolledWhileItHasAListener() {
-        Registration main = folders.add("heads/main", () -> {});
+        RefSubscription main = folders.add("heads/main", () -> {});
         folders.add("heads/team/lab", () -> {});
-        Registration all = folders.add("he", () -> {});
+        RefSubscription all = folders.add("he", () -> {});
         assertThat(folders.all()).containsExactly("");
 
         all.close();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
@@ -93,7 +93,7 @@ abstract class Closing extends Topic {
         KvStore other = openBeside();
         AtomicBoolean closed = new AtomicBoolean();
         AtomicBoolean late = new AtomicBoolean();
-        Registration registration = store.watchRefs("", hint -> {
+        RefSubscription registration = store.watchRefs("", hint -> {
             if (closed.get()) {
                 late.set(true);
             }

@@ -2,7 +2,7 @@ package io.revtree.store.tck;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
@@ -335,7 +335,7 @@ public final class FaultyStore extends ForwardingStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return execute(
                 Call.WATCH_REFS,
                 prefix,

@@ -2,7 +2,7 @@ package io.revtree.store.tck;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import java.util.Collection;
@@ -96,7 +96,7 @@ public abstract class ForwardingStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return store.watchRefs(prefix, hint);
     }
 }

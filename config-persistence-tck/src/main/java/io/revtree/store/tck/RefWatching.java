@@ -3,7 +3,7 @@ package io.revtree.store.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -57,7 +57,7 @@ abstract class RefWatching extends Topic {
     @DisplayName("a move is followed by a hint that names the ref, or the prefix")
     void aMoveIsFollowedByAHint() {
         RecordingListener listener = new RecordingListener();
-        try (Registration registration = store.watchRefs("heads/", listener)) {
+        try (RefSubscription registration = store.watchRefs("heads/", listener)) {
             assertThat(registration).isNotNull();
             store.compareAndSetRef(REF, null, bytes("one"));
             listener.awaitHint();
@@ -76,7 +76,7 @@ abstract class RefWatching extends Topic {
     void aMoveByAnotherHandleIsFollowedByAHint() {
         KvStore other = openBeside();
         RecordingListener listener = new RecordingListener();
-        try (Registration registration = store.watchRefs("heads/", listener)) {
+        try (RefSubscription registration = store.watchRefs("heads/", listener)) {
             assertThat(registration).isNotNull();
             other.compareAndSetRef(REF, null, bytes("one"));
             listener.awaitHint();
@@ -103,7 +103,7 @@ abstract class RefWatching extends Topic {
     @DisplayName("a listener that reads after each hint sees the last of many values")
     void whoReadsAfterEachHintEndsWithTheLastValue() {
         RecordingListener listener = new RecordingListener();
-        try (Registration registration = store.watchRefs("heads/", listener)) {
+        try (RefSubscription registration = store.watchRefs("heads/", listener)) {
             assertThat(registration).isNotNull();
             KvStore writer = openBesideIfPossible();
             byte[] current = null;
@@ -125,7 +125,7 @@ abstract class RefWatching extends Topic {
     void afterItsCloseARegistrationHearsNothing() {
         RecordingListener closed = new RecordingListener();
         RecordingListener open = new RecordingListener();
-        Registration registration = store.watchRefs("heads/", closed);
+        RefSubscription registration = store.watchRefs("heads/", closed);
         store.watchRefs("heads/", open);
         store.compareAndSetRef(REF, null, bytes("0"));
         open.awaitHint();
@@ -158,7 +158,7 @@ abstract class RefWatching extends Topic {
                 for (int round = 0; round < 50; round++) {
                     AtomicBoolean closed = new AtomicBoolean();
                     AtomicBoolean late = new AtomicBoolean();
-                    Registration registration = store.watchRefs("", hint -> {
+                    RefSubscription registration = store.watchRefs("", hint -> {
                         if (closed.get()) {
                             late.set(true);
                         }
@@ -180,11 +180,11 @@ abstract class RefWatching extends Topic {
     @Test
     @DisplayName("a listener can close its own registration")
     void aListenerMayCloseItsOwnRegistration() {
-        AtomicReference<Registration> ownRegistration = new AtomicReference<>();
+        AtomicReference<RefSubscription> ownRegistration = new AtomicReference<>();
         AtomicInteger calls = new AtomicInteger();
         RecordingListener other = new RecordingListener();
         ownRegistration.set(store.watchRefs("heads/", hint -> {
-            Registration registration = ownRegistration.get();
+            RefSubscription registration = ownRegistration.get();
             if (registration != null) { // a hint may come before watchRefs has returned
                 calls.incrementAndGet();
                 registration.close();
@@ -228,7 +228,7 @@ abstract class RefWatching extends Topic {
     void hintsOfOneRegistrationComeOneAtATime() {
         AtomicInteger running = new AtomicInteger();
         AtomicBoolean twoAtOnce = new AtomicBoolean();
-        try (Registration registration = store.watchRefs("", hint -> {
+        try (RefSubscription registration = store.watchRefs("", hint -> {
             if (running.incrementAndGet() > 1) {
                 twoAtOnce.set(true);
             }

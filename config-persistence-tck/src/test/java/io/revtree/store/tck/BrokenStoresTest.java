@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectNeste
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.tck.TinyStore.Content;
@@ -495,7 +495,7 @@ class BrokenStoresTest {
         }
 
         @Override
-        public Registration watchRefs(String prefix, Consumer<String> hint) {
+        public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
             return () -> {};
         }
     }
@@ -506,7 +506,7 @@ class BrokenStoresTest {
         }
 
         @Override
-        public Registration watchRefs(String prefix, Consumer<String> hint) {
+        public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
             super.watchRefs(prefix, hint);
             return () -> {};
         }

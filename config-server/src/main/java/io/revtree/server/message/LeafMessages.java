@@ -1,7 +1,7 @@
 package io.revtree.server.message;
 
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import io.revtree.FieldValue;
-import io.revtree.LeafOrigin;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.service.json.LeafJson;
 import io.revtree.v1.TreeProtos;

@@ -9,8 +9,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
-import io.revtree.DeletedBranch;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.SchemaChange;
 import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
@@ -153,7 +152,7 @@ public final class TreeMessages {
         return built.build();
     }
 
-    private static void setValue(@Nullable ConflictValue value, Consumer<TreeProtos.ConflictValue> field) {
+    private static void setValue(Conflict.@Nullable Value value, Consumer<TreeProtos.ConflictValue> field) {
         if (value != null) {
             field.accept(TreeProtos.ConflictValue.newBuilder()
                     .setField(value.field())

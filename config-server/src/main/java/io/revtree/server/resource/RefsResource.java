@@ -1,7 +1,7 @@
 package io.revtree.server.resource;
 
 import io.revtree.Commit;
-import io.revtree.DeletedBranch;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;

@@ -1,7 +1,7 @@
 package io.revtree.server.transport;
 
 import io.revtree.ContentionException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.server.transport.Refusal.Reason;
 import java.util.concurrent.Semaphore;

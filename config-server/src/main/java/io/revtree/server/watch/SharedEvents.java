@@ -1,7 +1,7 @@
 package io.revtree.server.watch;
 
 import io.revtree.CommitId;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.service.FixedMemory;
 import io.revtree.service.WatchEvent;

@@ -300,7 +300,10 @@ public final class Permit {
     /** Returns the branch whose rights hold on another: the target, for one that was made for a proposal; otherwise itself. */
     public String judgedAs(String branch) {
         return Objects.requireNonNullElse(
-                policy == null ? null : access.root().proposalRecords().targetOf(branch), branch);
+                policy == null
+                        ? null
+                        : Bridge.CORE.proposalRecords(access.root()).targetOf(branch),
+                branch);
     }
 
     private Allowed allowed(

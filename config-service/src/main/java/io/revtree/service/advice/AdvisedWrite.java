@@ -85,7 +85,7 @@ public final class AdvisedWrite {
 
     String author() {
         return permit.caller().name().isEmpty()
-                ? root.proposalRecords().author()
+                ? Bridge.CORE.proposalRecords(root).author()
                 : permit.caller().name();
     }
 

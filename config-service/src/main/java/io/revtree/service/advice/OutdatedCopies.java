@@ -1,8 +1,8 @@
 package io.revtree.service.advice;
 
 import io.revtree.Schema;
-import io.revtree.SecretChanges;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.proto.evolution.SecretChanges;
 import io.revtree.service.TreeService;
 import io.revtree.service.request.Advice;
 import io.revtree.service.request.AdviceCode;
@@ -29,7 +29,7 @@ public final class OutdatedCopies {
     }
 
     static Stream<Advice> branches(AdvisedWrite write) {
-        return write.olderSchema().secretChangesTo(write.newerSchema()).isEmpty()
+        return Bridge.secretChanges(write.olderSchema(), write.newerSchema()).isEmpty()
                 ? Stream.empty()
                 : branches(write.service(), write.branch(), write.newerSchema());
     }
@@ -38,9 +38,7 @@ public final class OutdatedCopies {
         Places differing = new Places();
         service.refs(RefKind.BRANCH).forEach((name, head) -> {
             if (!name.equals(branch)
-                    && !service.at(head.id().toString())
-                            .schema()
-                            .secretChangesTo(newer)
+                    && !Bridge.secretChanges(service.at(head.id().toString()).schema(), newer)
                             .isEmpty()) {
                 differing.add(name);
             }
@@ -54,7 +52,7 @@ public final class OutdatedCopies {
     static Stream<Advice> files(AdvisedWrite write) {
         Schema older = write.olderSchema();
         Schema newer = write.newerSchema();
-        SecretChanges secrets = older.secretChangesTo(newer);
+        SecretChanges secrets = Bridge.secretChanges(older, newer);
         boolean migrates = Bridge.bringsMigration(older, newer);
         boolean renames = !migrates && Bridge.renames(older, newer);
         boolean seals = (!secrets.marked().isEmpty()

@@ -2,9 +2,9 @@ package io.revtree.service.advice;
 
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
-import io.revtree.SecretChanges;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.StoredFiles;
+import io.revtree.internal.proto.evolution.SecretChanges;
 import io.revtree.service.request.Advice;
 import io.revtree.service.request.AdviceCode;
 import io.revtree.service.request.SchemaWrite.MigrationSteps;
@@ -29,7 +29,7 @@ public final class SchemaRisks {
 
     static Stream<Advice> weakenings(AdvisedWrite write) {
         List<String> unmarked =
-                write.olderSchema().secretChangesTo(write.newerSchema()).unmarked();
+                Bridge.secretChanges(write.olderSchema(), write.newerSchema()).unmarked();
         List<String> others = Bridge.changes(write.olderSchema(), write.newerSchema()).stream()
                 .filter(SchemaChange::weakens)
                 .map(SchemaRisks::declaration)
@@ -92,7 +92,7 @@ public final class SchemaRisks {
     static Stream<Advice> plainHistory(AdvisedWrite write) {
         Schema older = write.olderSchema();
         Schema newer = write.newerSchema();
-        SecretChanges secrets = older.secretChangesTo(newer);
+        SecretChanges secrets = Bridge.secretChanges(older, newer);
         List<String> fields = secrets.marked();
         boolean reseals = secrets.hasOtherKey() && !older.secretFields().isEmpty();
         if (fields.isEmpty() && !reseals && isPlainUpgrade(write.intent().schema())) {

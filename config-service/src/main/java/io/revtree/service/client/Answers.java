@@ -11,11 +11,9 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
-import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
-import io.revtree.LeafOrigin;
 import io.revtree.Violation;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
@@ -206,8 +204,8 @@ record Answers(ReceivedSchemas schemas) {
         for (JsonObject conflict : list(answer, "conflicts", each -> each)) {
             String path = text(conflict, "path");
             String field = Objects.requireNonNullElse(textOrNull(conflict, "field"), "");
-            ConflictValues values = field.isEmpty() || !conflict.has("values")
-                    ? ConflictValues.NONE
+            Conflict.Values values = field.isEmpty() || !conflict.has("values")
+                    ? Conflict.Values.NONE
                     : conflictValues(member(conflict, "values").getAsJsonObject());
             String id = textOrNull(conflict, "reverted");
             CommitId reverted = id == null ? null : CommitId.parse(id);
@@ -230,17 +228,17 @@ record Answers(ReceivedSchemas schemas) {
         return conflicts;
     }
 
-    private static ConflictValues conflictValues(JsonObject values) {
-        return ConflictValues.of(
+    private static Conflict.Values conflictValues(JsonObject values) {
+        return Conflict.Values.of(
                 conflictValue(values, "base"), conflictValue(values, "ours"), conflictValue(values, "theirs"));
     }
 
-    private static @Nullable ConflictValue conflictValue(JsonObject values, String side) {
+    private static Conflict.@Nullable Value conflictValue(JsonObject values, String side) {
         if (!values.has(side)) {
             return null;
         }
         JsonObject value = member(values, side).getAsJsonObject();
-        return new ConflictValue(
+        return new Conflict.Value(
                 text(value, "field"),
                 text(value, "pointer"),
                 value.has("count") ? (int) number(value, "count") : 0,

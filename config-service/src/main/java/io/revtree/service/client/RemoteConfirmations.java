@@ -10,6 +10,7 @@ import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The waiting commits of a server's tree. The caller is the token's owner. Thread-safe. */
@@ -23,23 +24,23 @@ record RemoteConfirmations(Connection connection) implements Confirmations {
     }
 
     @Override
-    public DeadlineStatus status(@Nullable String revision) {
-        return connection.call(new GetDeadline(revision));
+    public DeadlineStatus status(@Nullable CharSequence revision) {
+        return connection.call(new GetDeadline(Objects.toString(revision, null)));
     }
 
     @Override
-    public DeadlineStatus confirm(@Nullable String revision) {
-        return connection.call(new Confirm(revision));
+    public DeadlineStatus confirm(@Nullable CharSequence revision) {
+        return connection.call(new Confirm(Objects.toString(revision, null)));
     }
 
     @Override
-    public DeadlineStatus extend(@Nullable String revision, Duration more) {
-        return connection.call(new Extend(revision, more));
+    public DeadlineStatus extend(@Nullable CharSequence revision, Duration more) {
+        return connection.call(new Extend(Objects.toString(revision, null), more));
     }
 
     @Override
-    public DeadlineStatus rollback(@Nullable String revision) {
-        return connection.call(new RollbackNow(revision));
+    public DeadlineStatus rollback(@Nullable CharSequence revision) {
+        return connection.call(new RollbackNow(Objects.toString(revision, null)));
     }
 
     /** Leaves the work to the server, which does it all the time. */

@@ -1,7 +1,7 @@
 package io.revtree.service.client;
 
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.service.operation.ReconcilerOperations.ForgetReconciler;
 import io.revtree.service.operation.ReconcilerOperations.GetReconciler;
 import io.revtree.service.operation.ReconcilerOperations.GetTarget;
@@ -76,10 +76,13 @@ record RemoteReconcilers(Connection connection) implements Reconcilers {
     }
 
     @Override
-    public List<Arrival> arrivals(String name, List<String> revisions) {
+    public List<Arrival> arrivals(String name, List<? extends CharSequence> revisions) {
         List<Arrival> all = new ArrayList<>();
         for (int from = 0; from < revisions.size(); from += ListArrivals.REVISIONS_MAX) {
-            List<String> part = revisions.subList(from, Math.min(revisions.size(), from + ListArrivals.REVISIONS_MAX));
+            List<String> part =
+                    revisions.subList(from, Math.min(revisions.size(), from + ListArrivals.REVISIONS_MAX)).stream()
+                            .map(CharSequence::toString)
+                            .toList();
             connection
                     .call(new ListArrivals(checked(name), part, false))
                     .items()

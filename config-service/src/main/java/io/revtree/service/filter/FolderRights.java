@@ -2,8 +2,8 @@ package io.revtree.service.filter;
 
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
-import io.revtree.FilePatterns;
 import io.revtree.Region;
+import io.revtree.internal.bridge.FilePatterns;
 import io.revtree.service.access.Permit;
 import io.revtree.service.request.RequestException;
 import java.util.List;

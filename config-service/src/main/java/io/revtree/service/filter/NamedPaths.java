@@ -6,6 +6,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
 import io.revtree.Region.Extent;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
@@ -61,7 +62,7 @@ public record NamedPaths(ReadFilter filter, ConfigSnapshot state, Function<Descr
     }
 
     private void checkContent(String path, Message message) {
-        String hidden = state.firstHidden(path, message);
+        String hidden = Bridge.CORE.firstHidden(state, path, message);
         if (hidden != null) {
             throw filter.permit().refusal("read or change " + hidden);
         }

@@ -1,8 +1,9 @@
 package io.revtree.service.filter;
 
 import io.revtree.ConfigRoot;
-import io.revtree.CorruptObjectException;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.service.access.Permit;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
@@ -20,7 +21,7 @@ public final class PermittedConfirmations implements Confirmations {
     public PermittedConfirmations(ConfigRoot root, Permit permit) {
         this.root = root;
         this.permit = permit;
-        this.readable = root.confirmations(permit.caller().name(), permit.readable());
+        this.readable = Bridge.CORE.confirmations(root, permit.caller().name(), permit.readable());
     }
 
     @Override
@@ -44,31 +45,31 @@ public final class PermittedConfirmations implements Confirmations {
 
     private boolean writesAllOf(DeadlineStatus waiting) {
         String id = waiting.commit().toString();
-        return root.diff(id + "~1", id).firstChange(Region.ALL, permit.writable(waiting.branch())) == null;
+        return Bridge.CORE.firstChange(root.diff(id + "~1", id), Region.ALL, permit.writable(waiting.branch())) == null;
     }
 
     @Override
-    public DeadlineStatus status(@Nullable String revision) {
+    public DeadlineStatus status(@Nullable CharSequence revision) {
         return readable.status(revision);
     }
 
     @Override
-    public DeadlineStatus confirm(@Nullable String revision) {
+    public DeadlineStatus confirm(@Nullable CharSequence revision) {
         return readable.confirm(decidable(revision, "confirm"));
     }
 
     @Override
-    public DeadlineStatus extend(@Nullable String revision, Duration more) {
+    public DeadlineStatus extend(@Nullable CharSequence revision, Duration more) {
         return readable.extend(decidable(revision, "extend"), more);
     }
 
     @Override
-    public DeadlineStatus rollback(@Nullable String revision) {
+    public DeadlineStatus rollback(@Nullable CharSequence revision) {
         return readable.rollback(decidable(revision, "roll back"));
     }
 
     /** Returns the id of a commit that the caller may decide on. One that has ended may be pruned, and nothing changes it. */
-    private String decidable(@Nullable String revision, String action) {
+    private String decidable(@Nullable CharSequence revision, String action) {
         DeadlineStatus status = status(revision);
         String id = status.commit().toString();
         if (!status.hasEnded() && !writesAllOf(status)) {

@@ -6,8 +6,9 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.service.access.Permit;
 import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
@@ -80,7 +81,7 @@ public final class PermittedReconcilers implements Reconcilers {
     }
 
     @Override
-    public List<Arrival> arrivals(String name, List<String> revisions) {
+    public List<Arrival> arrivals(String name, List<? extends CharSequence> revisions) {
         return readable.arrivals(name, revisions);
     }
 
@@ -106,7 +107,7 @@ public final class PermittedReconcilers implements Reconcilers {
         if (isTarget ? !extent.hasPlace() : extent == Region.Extent.NONE) {
             throw permit.refusal("retry " + path + ", which needs the right to write it");
         }
-        return root.reconcilers(writable);
+        return Bridge.CORE.reconcilers(root, writable);
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class ReadFilter {
         // The news that a hidden heir changes would confirm a guess of its values, so the answer goes by the rights
         // and the schema.
         return groups.result(!permit.readsAll()
-                && ((isReview && whole.firstChange(Region.ALL, readable) != null)
+                && ((isReview && Bridge.CORE.firstChange(whole, Region.ALL, readable) != null)
                         || Bridge.CORE.mayHideHeirs(whole, readable)));
     }
 

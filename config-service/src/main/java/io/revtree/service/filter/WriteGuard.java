@@ -1,9 +1,9 @@
 package io.revtree.service.filter;
 
-import io.revtree.CommitGuard;
 import io.revtree.CommitOptions;
 import io.revtree.Region;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.service.access.Permit;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -44,7 +44,7 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         if (granted() == Region.NONE) {
             throw refusal("write on " + where(), permit.proposable(branch) != Region.NONE);
         }
-        return permit.hasPolicy() ? CommitOptions.standard().guardedBy(this) : CommitOptions.standard();
+        return permit.hasPolicy() ? Bridge.CORE.guardedBy(CommitOptions.standard(), this) : CommitOptions.standard();
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.revtree.service.folder;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.FilePatterns;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.FilePatterns;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFaults;

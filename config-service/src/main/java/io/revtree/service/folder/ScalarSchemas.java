@@ -7,7 +7,7 @@ import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import java.math.BigInteger;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.revtree.service.git;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
-import io.revtree.FilePatterns;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.FilePatterns;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.folder.TopNames;
 import java.util.ArrayList;

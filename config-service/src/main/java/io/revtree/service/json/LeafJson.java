@@ -2,7 +2,6 @@ package io.revtree.service.json;
 
 import com.google.gson.stream.JsonWriter;
 import io.revtree.FieldValue;
-import io.revtree.LeafChange;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class LeafJson {
 
     /** Returns whether an answer has the values of a leaf. They would say nothing about a move or another encoding. */
     public static boolean hasValues(ChangedLeaf leaf) {
-        return leaf.kind() != LeafChange.Kind.MOVED && leaf.kind() != LeafChange.Kind.REENCODED;
+        return leaf.kind() != ChangedLeaf.Kind.MOVED && leaf.kind() != ChangedLeaf.Kind.REENCODED;
     }
 
     private static void side(JsonWriter out, String name, @Nullable FieldValue value, boolean hasValue)

@@ -2,7 +2,7 @@ package io.revtree.service.json;
 
 import com.google.gson.stream.JsonWriter;
 import io.revtree.Commit;
-import io.revtree.LeafOrigin;
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,7 +7,6 @@ import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
 import io.revtree.SchemaChange;
 import io.revtree.Violation;
 import io.revtree.internal.proto.json.FieldValues;
@@ -201,7 +200,7 @@ public final class TreeJson {
         }
     }
 
-    private static void conflictValue(JsonWriter out, String side, @Nullable ConflictValue value) throws IOException {
+    private static void conflictValue(JsonWriter out, String side, Conflict.@Nullable Value value) throws IOException {
         if (value != null) {
             out.name(side).beginObject().name("field").value(value.field());
             out.name("pointer").value(value.pointer());

@@ -32,9 +32,10 @@ final class ChangeCounter {
             // New optional fields change nothing for the nodes that do not set them.
             boolean concernsAll = schemaChanges > 0 && Bridge.CORE.extension(Bridge.CORE.asChange(diff)) == null;
             ChangeCounter counter = new ChangeCounter();
-            if (region == Region.ALL || concernsAll || diff.firstChange(region, Region.NONE) != null) {
+            if (region == Region.ALL || concernsAll || Bridge.CORE.firstChange(diff, region, Region.NONE) != null) {
                 counter.addTo(event, diff.within(region)::forEach);
-            } else if (Bridge.CORE.inherits(diff) && diff.effective().firstChange(region, Region.NONE) != null) {
+            } else if (Bridge.CORE.inherits(diff)
+                    && Bridge.CORE.firstChange(diff.effective(), region, Region.NONE) != null) {
                 ConfigSnapshot state = root.at(to);
                 counter.addTo(
                         event,

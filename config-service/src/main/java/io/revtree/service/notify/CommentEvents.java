@@ -2,6 +2,7 @@ package io.revtree.service.notify;
 
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -29,7 +30,7 @@ record CommentEvents(ConfigRoot root, EventRecords records, Region paths) implem
 
     private EndedRecords<StoredComment> read() {
         return new EndedRecords<>(
-                EventKind.COMMENT, root.proposalRecords().comments().recent(), StoredComment::getSerial);
+                EventKind.COMMENT, Bridge.CORE.proposalRecords(root).comments().recent(), StoredComment::getSerial);
     }
 
     private @Nullable Notification event(StoredComment comment) {

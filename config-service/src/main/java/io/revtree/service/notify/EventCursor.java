@@ -1,6 +1,7 @@
 package io.revtree.service.notify;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
@@ -65,7 +66,7 @@ final class EventCursor {
         this.receiver = receiver;
         this.sender = sender;
         this.kind = kind;
-        this.storeId = root.storeId();
+        this.storeId = Maintenance.storeId(root);
         // Servers of several branches may share a file. The name of a branch can be too long for the ref.
         this.name = receiver.name() + "/" + kind.word() + (kind == EventKind.COMMIT ? "-" + uuid(root.name()) : "");
         this.source = switch (kind) {

@@ -1,8 +1,8 @@
 package io.revtree.service.notify;
 
 import io.revtree.ConfigRoot;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
@@ -35,7 +35,7 @@ public final class Notifier implements AutoCloseable {
      * @throws UnreadableTreeException if the tree has format version 1
      */
     public Notifier(ConfigRoot root, List<EventReceiver> receivers, EventOrigin origin, Supplier<Permit> server) {
-        if (!receivers.isEmpty() && !root.proposalRecords().areSupported()) {
+        if (!receivers.isEmpty() && !Bridge.CORE.proposalRecords(root).areSupported()) {
             throw new UnreadableTreeException(
                     "notifications need format version 2, and the tree has version 1; run revtree upgrade");
         }

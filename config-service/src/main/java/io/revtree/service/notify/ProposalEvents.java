@@ -2,6 +2,7 @@ package io.revtree.service.notify;
 
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.proposal.ProposalProtos.Entry;
 import java.time.Instant;
@@ -54,7 +55,7 @@ record ProposalEvents(ConfigRoot root, EventRecords records, Region paths) imple
         // The process of a landing may have died before it recorded the end. A search records it, for the next read.
         all.stream()
                 .filter(entry -> entry.getLandingsCount() > 0)
-                .forEach(entry -> root.proposalRecords().find(entry.getId()));
+                .forEach(entry -> Bridge.CORE.proposalRecords(root).find(entry.getId()));
         return new EndedRecords<>(EventKind.PROPOSAL, all, Entry::getEnded);
     }
 

@@ -6,7 +6,7 @@ import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.service.access.Permit;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +35,7 @@ final class ReceiverLoop {
     // Only the thread uses these.
     private @Nullable LeaseKeeper lease;
     private long neededNanos;
-    private @Nullable Registration hints;
+    private @Nullable RefSubscription hints;
 
     ReceiverLoop(
             ConfigRoot root,

@@ -2,8 +2,8 @@ package io.revtree.service.proto;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import io.revtree.InvalidSchemaException;
 import io.revtree.internal.bridge.StoredFiles;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.options.MergeOuterClass;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;

@@ -1,6 +1,7 @@
 package io.revtree.service.request;
 
 import io.revtree.ConfigException;
+import io.revtree.FaultKind;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ public final class AdviceException extends ConfigException {
     /** @param advice the advice that has stopped the write; at least one */
     public AdviceException(List<Advice> advice) {
         super(
+                FaultKind.INVALID,
                 null,
                 "nothing was committed because of " + codes(advice) + ": "
                         + advice.get(0).text());

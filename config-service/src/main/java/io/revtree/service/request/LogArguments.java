@@ -41,7 +41,7 @@ public record LogArguments(
             throw RequestException.malformed(
                     "since " + since + " is later than until " + until + ", so no commit can match; swap them");
         }
-        return new LogQuery(path, authors, earliest, latest, null);
+        return new LogQuery(path, authors, earliest, latest, null, null);
     }
 
     private static Instant time(String name, String text, LocalTime timeOfDay, Instant now) {

@@ -39,7 +39,7 @@ public final class RequestException extends ConfigException {
 
     /** Creates an exception with a reason and a message. */
     public RequestException(Reason reason, String message) {
-        super(null, message);
+        super(FaultKind.INVALID, null, message);
         this.reason = reason;
     }
 

@@ -1,9 +1,9 @@
 package io.revtree.service.request;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.SentSchemas;
+import io.revtree.internal.fault.InvalidSchemaException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.revtree.service.review;
 
-import io.revtree.CommitGuard.Change;
 import io.revtree.ConfigPath;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.bridge.CommitGuard.Change;
 import io.revtree.service.Review.WaitingPaths;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;

@@ -2,12 +2,12 @@ package io.revtree.service.review;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
-import io.revtree.CommitGuard.Change;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.bridge.CommitGuard.Change;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Login;

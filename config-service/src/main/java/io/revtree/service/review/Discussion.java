@@ -1,7 +1,6 @@
 package io.revtree.service.review;
 
 import io.revtree.ChangeId;
-import io.revtree.CommitGuard.Change;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
@@ -9,6 +8,7 @@ import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.bridge.CommitGuard.Change;
 import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.service.Review.Comment;
 import io.revtree.service.access.Identity;
@@ -32,7 +32,7 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
     record Shown(List<Comment> readable, int hidden) {}
 
     Shown comments() {
-        List<StoredComment> all = root.proposalRecords().comments().on(view.entry());
+        List<StoredComment> all = Bridge.CORE.proposalRecords(root).comments().on(view.entry());
         boolean mayRead = !all.isEmpty() && mayRead();
         Map<String, Boolean> byCommits = new HashMap<>();
         Predicate<StoredComment> readsItsChange = each -> view.permit().readsAll()
@@ -83,7 +83,7 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
                 .setHead(StoredProposals.text(view.diff().head()))
                 .setBase(isWithinBranch() ? StoredProposals.text(view.diff().base()) : "")
                 .build();
-        return shown(root.proposalRecords().comments().add(view.entry(), comment));
+        return shown(Bridge.CORE.proposalRecords(root).comments().add(view.entry(), comment));
     }
 
     /** The merge can reach further than the branch, such as to heirs that the target has gained since. */

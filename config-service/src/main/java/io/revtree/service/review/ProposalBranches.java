@@ -1,9 +1,10 @@
 package io.revtree.service.review;
 
-import io.revtree.CommitGuard;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.service.access.Permit;
 import io.revtree.service.filter.ReadFilter;
@@ -17,7 +18,7 @@ public final class ProposalBranches {
 
     /** Refuses to change or bring back a branch that was made for a proposal, unless the caller may reject its proposal or write all of its change. */
     public static void check(ConfigRoot root, Permit permit, String branch) {
-        Entry entry = permit.isByRules() ? root.proposalRecords().ownerOf(branch) : null;
+        Entry entry = permit.isByRules() ? Bridge.CORE.proposalRecords(root).ownerOf(branch) : null;
         if (entry != null && !Approvers.isProposer(permit.caller(), entry) && !hasPartIn(root, permit, entry)) {
             throw RequestException.forbidden(
                     permit.caller().name() + " may not change branch '" + branch
@@ -51,7 +52,7 @@ public final class ProposalBranches {
 
     /** Returns the open proposals of a branch that the caller has not made. */
     private static List<ProposalView> viewsOfOthers(ConfigRoot root, Permit permit, String branch) {
-        return root.proposalRecords().list().stream()
+        return Bridge.CORE.proposalRecords(root).list().stream()
                 .filter(entry -> entry.getState() == Entry.State.OPEN
                         && entry.getBranch().equals(branch)
                         && !Approvers.isProposer(permit.caller(), entry))

@@ -1,17 +1,17 @@
 package io.revtree.service.review;
 
 import io.revtree.Commit;
-import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
-import io.revtree.NoCommonAncestorException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.CommitGuard;
+import io.revtree.internal.fault.NoCommonAncestorException;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.service.FirstChanges;
@@ -141,7 +141,8 @@ record ProposalDiff(
         try {
             return head == null || base == null
                     ? ProposedCommits.UNKNOWN
-                    : root.proposalRecords()
+                    : Bridge.CORE
+                            .proposalRecords(root)
                             .commits(
                                     root.at(head.toString()).commit().id(),
                                     root.at(base.toString()).commit().id());

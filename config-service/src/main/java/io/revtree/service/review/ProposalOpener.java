@@ -8,9 +8,10 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.ContentionException;
-import io.revtree.InvalidNameException;
 import io.revtree.Region;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalRecords;
 import io.revtree.service.FirstChanges;
@@ -48,7 +49,9 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         Identity caller = permit.caller();
         return caller.name().isEmpty() && !permit.hasPolicy()
                 ? Access.byRoles(root)
-                        .permit(new Identity(root.proposalRecords().author(), caller.ceiling()), permit.audit())
+                        .permit(
+                                new Identity(Bridge.CORE.proposalRecords(root).author(), caller.ceiling()),
+                                permit.audit())
                 : permit;
     }
 
@@ -82,7 +85,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
             throw RequestException.unfit(
                     "branch '" + branch + "' has no commit that branch '" + into + "' lacks; commit the change first");
         }
-        for (Entry each : root.proposalRecords().list()) {
+        for (Entry each : Bridge.CORE.proposalRecords(root).list()) {
             if (each.getState() == Entry.State.OPEN
                     && each.getProposer().equals(entry.getProposer())
                     && each.getBranch().equals(branch)
@@ -100,7 +103,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 .setBranch(branch)
                 .setHead(head.toString())
                 .setBase(StoredProposals.text(base));
-        return shown(root.proposalRecords().add(entry.build()));
+        return shown(Bridge.CORE.proposalRecords(root).add(entry.build()));
     }
 
     /**
@@ -143,7 +146,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         if (same != null) {
             return Outcome.UNCHANGED.advisedAs(preview).of(shown(same));
         }
-        ProposalRecords records = root.proposalRecords();
+        ProposalRecords records = Bridge.CORE.proposalRecords(root);
         Entry draft = records.add(entry.setBase(start.toString())
                 .addAllAdvice(StoredProposals.kept(preview.advice()))
                 .build());
@@ -177,7 +180,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 .limit(FirstChanges.STANDARD_MAX)
                 .map(ConfigChange::path)
                 .collect(Collectors.toSet());
-        return root.proposalRecords().list().stream()
+        return Bridge.CORE.proposalRecords(root).list().stream()
                 .filter(each -> isOpenLike(each, wanted))
                 .map(each -> ProposalView.of(root, permit, each))
                 // A trial merge walks history, so proposals of other nodes are ruled out first.
@@ -201,13 +204,13 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         try {
             root.branch(draft.getBranch(), draft.getBase());
         } catch (InvalidNameException e) {
-            root.proposalRecords().discard(draft, false);
+            Bridge.CORE.proposalRecords(root).discard(draft, false);
             throw new ContentionException("branch '" + draft.getBranch() + "' was just created by others; try again");
         }
         try {
             return write.apply(draft.getBranch(), options);
         } catch (RuntimeException e) {
-            root.proposalRecords().discard(draft, true);
+            Bridge.CORE.proposalRecords(root).discard(draft, true);
             throw e;
         }
     }
@@ -219,7 +222,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
 
     private Entry.Builder entry(String into, @Nullable Deadline deadline) {
         checkFormat(root);
-        if (root.proposalRecords().targetOf(into) != null) {
+        if (Bridge.CORE.proposalRecords(root).targetOf(into) != null) {
             throw RequestException.unfit("branch '" + into + "' belongs to a proposal; commit to it without proposing");
         }
         Entry.Builder entry = Entry.newBuilder()
@@ -233,7 +236,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
     }
 
     static void checkFormat(ConfigRoot root) {
-        if (!root.proposalRecords().areSupported()) {
+        if (!Bridge.CORE.proposalRecords(root).areSupported()) {
             throw RequestException.unfit(
                     "proposals need format version 2, and the tree has version 1; run revtree upgrade");
         }

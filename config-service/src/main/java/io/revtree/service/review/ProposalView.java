@@ -57,13 +57,14 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
         ConfigDiff whole = diff.whole();
         return isOwn()
                 || permit.readsAll()
-                || (whole != null && whole.firstChange(permit.readable(), Region.NONE) != null);
+                || (whole != null && Bridge.CORE.firstChange(whole, permit.readable(), Region.NONE) != null);
     }
 
     /** Returns whether the caller may read all of the change. */
     boolean isAllReadable() {
         ConfigDiff whole = diff.whole();
-        return permit.readsAll() || (whole != null && whole.firstChange(Region.ALL, permit.readable()) == null);
+        return permit.readsAll()
+                || (whole != null && Bridge.CORE.firstChange(whole, Region.ALL, permit.readable()) == null);
     }
 
     /** Returns the options of the merge, for its advice. The advice that the proposer got counts while the branch has no further commit. Any other change may have come from files. */

@@ -10,6 +10,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.DeadlineException;
 import io.revtree.PreparedCommit;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
@@ -74,7 +75,7 @@ public final class RootProposals implements Proposals {
         this.permit = ProposalOpener.named(root, permit);
         this.filter = new ReadFilter(root, this.permit);
         this.merger = merger;
-        this.records = root.proposalRecords();
+        this.records = Bridge.CORE.proposalRecords(root);
     }
 
     @Override
@@ -279,9 +280,10 @@ public final class RootProposals implements Proposals {
                 .setChange(trial.changeId().toString())
                 .addAllApprovers(trial.approverNames())
                 .build();
-        PreparedCommit merge = trial.landingTarget()
-                .with(CommitOptions.standard().message(message(entry, facts)))
-                .prepareAnnouncedMerge(head.toString(), commit -> {
+        PreparedCommit merge = Bridge.CORE.prepareAnnouncedMerge(
+                trial.landingTarget().with(CommitOptions.standard().message(message(entry, facts))),
+                head.toString(),
+                commit -> {
                     if (!records.announce(entry, commit, facts)) {
                         throw StoredProposals.conflict("proposal " + entry.getId()
                                 + " has just ended or lost an approval, and nothing has landed; look at its review");
@@ -351,7 +353,9 @@ public final class RootProposals implements Proposals {
     /** Returns the state of a commit's deadline; null if it is hidden from the caller, or not remembered any more. */
     private @Nullable DeadlineStatus deadlineOf(String commit) {
         try {
-            return root.confirmations(permit.caller().name(), permit.readable()).status(commit);
+            return Bridge.CORE
+                    .confirmations(root, permit.caller().name(), permit.readable())
+                    .status(commit);
         } catch (DeadlineException | RevisionNotFoundException e) {
             return null;
         }

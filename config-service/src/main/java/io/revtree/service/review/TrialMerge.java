@@ -2,7 +2,6 @@ package io.revtree.service.review;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
-import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
@@ -17,6 +16,7 @@ import io.revtree.RuleViolationException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.CommitGuard;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -102,7 +102,7 @@ final class TrialMerge {
                     + (head == null ? ", or lacks the proposed commit, as after a prune" : "")
                     + "; bring it back, or reject the proposal");
         } else {
-            this.commits = root.proposalRecords().commits(head, target.id());
+            this.commits = Bridge.CORE.proposalRecords(root).commits(head, target.id());
             obstacle = run(head, seen);
         }
         this.change =
@@ -166,7 +166,7 @@ final class TrialMerge {
 
     /** Returns the target for the merge. A secret that gets the present key has the same change id for all callers. */
     private ConfigBranch target(CommitGuard guard) {
-        CommitOptions merging = permit.limitingKey(options).guardedBy(guard);
+        CommitOptions merging = Bridge.CORE.guardedBy(permit.limitingKey(options), guard);
         Deadline deadline = StoredProposals.deadline(entry);
         return root.branch(entry.getInto()).with(deadline == null ? merging : merging.deadline(deadline));
     }

@@ -95,7 +95,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         switch (edit) {
             case Edit.Put put -> {
                 if (put.isWhole() || !transaction.exists(put.path())) {
-                    transaction.put(put.path(), put.value());
+                    transaction.replaceSubtree(put.path(), put.value());
                 } else {
                     transaction.update(put.path(), put.value());
                 }
@@ -146,7 +146,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         Bridge.CORE.editEach(transaction, wanted.entrySet(), (child, target) -> {
             if (existing.contains(child.getKey())
                     || (visible != Region.ALL && visible.extent(head, path) != Region.Extent.ALL)) {
-                target.put(container.with(child.getKey()).toString(), child.getValue());
+                target.replaceSubtree(container.with(child.getKey()).toString(), child.getValue());
             } else {
                 target.add(path, child.getValue());
             }

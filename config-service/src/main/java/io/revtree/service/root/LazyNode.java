@@ -9,7 +9,7 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigSnapshot;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.util.memory.PagedList;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.service.FixedMemory;

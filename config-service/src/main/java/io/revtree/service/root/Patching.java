@@ -8,6 +8,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionId;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.FieldValues;
@@ -161,7 +162,11 @@ final class Patching {
 
     private void update(MaskedValues fields) {
         written = fields.message();
-        transaction.update(path, fields.message(), fields.mask());
+        if (fields.mask().getPathsCount() == 0) {
+            Message _ = transaction.get(path); // a patch without values still needs its node
+        } else {
+            transaction.update(path, fields.message(), fields.mask());
+        }
     }
 
     /** Sets the fields that the schema does not have, which a mask cannot name. */
@@ -185,9 +190,13 @@ final class Patching {
     }
 
     private boolean hasChildren(FieldDescriptor field) {
-        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                && transaction.exists(below(field))
-                && (!field.isRepeated() || transaction.count(below(field)) > 0);
+        try {
+            return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    && transaction.exists(below(field))
+                    && (!field.isRepeated() || transaction.count(below(field)) > 0);
+        } catch (NodeNotFoundException plainField) {
+            return false;
+        }
     }
 
     private String below(FieldDescriptor field) {

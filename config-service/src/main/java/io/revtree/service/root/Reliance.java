@@ -11,9 +11,9 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigException;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
-import io.revtree.FilePatterns;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.FilePatterns;
 import io.revtree.service.Outcome;
 import io.revtree.service.advice.LayerLookup;
 import io.revtree.service.advice.WrittenChange;
@@ -245,7 +245,7 @@ record Reliance(RootHead head, ConfigBranch branch, Outcome outcome, WrittenChan
         Message node = change.kind() == ChangeKind.UPDATE ? change.after() : null;
         return node == null
                 ? Stream.of(new Value(change.path(), FieldPath.NODE))
-                : head.root.schemaOf(node.getDescriptorForType()).leaves(change).stream()
+                : Bridge.leaves(head.root.schemaOf(node.getDescriptorForType()), change).stream()
                         .map(leaf -> new Value(change.path(), leaf.field()));
     }
 

@@ -8,6 +8,7 @@ import io.revtree.FieldPath;
 import io.revtree.Region;
 import io.revtree.SecretException;
 import io.revtree.Violation;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.NodeReader;
 import io.revtree.service.Unrevealed;
@@ -36,7 +37,7 @@ final class RevealingReader implements NodeReader {
         if (filter.permit().revealable() == Region.NONE) {
             throw filter.permit().refusal("reveal secrets");
         }
-        if (!root.hasKeyring()) {
+        if (!Bridge.CORE.hasKeyring(root)) {
             throw new SecretException(
                     null,
                     "revealing needs the private key, and none was given; give --key-file FILE with --store, or start the"

@@ -7,10 +7,8 @@ import io.revtree.Committed;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigEvent;
-import io.revtree.ConfigListener;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
-import io.revtree.LimitExceededException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Region;
@@ -19,6 +17,7 @@ import io.revtree.Resync;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Skipped;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Feed;
 import io.revtree.service.WatchEvent;
@@ -77,7 +76,7 @@ final class RootFeed implements Feed {
 
     @Override
     public Watch watch(@Nullable CommitId after, Consumer<WatchEvent> listener) {
-        ConfigListener translating = new Translation(listener);
+        Consumer<ConfigEvent> translating = new Translation(listener);
         Registration registration =
                 after == null ? branch.watchState(watched, translating) : branch.watch(watched, after, translating);
         return new Watch() {
@@ -94,7 +93,7 @@ final class RootFeed implements Feed {
     }
 
     /** The listener of one watch. Each event is filtered by the rights that the caller has then. */
-    private final class Translation implements ConfigListener {
+    private final class Translation implements Consumer<ConfigEvent> {
 
         private final Consumer<WatchEvent> listener;
 
@@ -106,7 +105,7 @@ final class RootFeed implements Feed {
         }
 
         @Override
-        public void changed(ConfigEvent event) {
+        public void accept(ConfigEvent event) {
             ReadFilter filter = new ReadFilter(root, permit.now());
             if (!isPermitted(filter)) {
                 readable = Region.NONE; // if the right comes back, the listener has missed this event

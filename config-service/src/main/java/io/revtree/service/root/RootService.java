@@ -8,8 +8,9 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
-import io.revtree.DeletedBranch;
 import io.revtree.Divergence;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PreparedCommit;
 import io.revtree.PrunedRevisionException;
@@ -132,7 +133,7 @@ public final class RootService implements TreeService {
 
     @Override
     public boolean canReveal() {
-        return permit.revealable() != Region.NONE && root.hasKeyring();
+        return permit.revealable() != Region.NONE && Bridge.CORE.hasKeyring(root);
     }
 
     @Override
@@ -142,7 +143,7 @@ public final class RootService implements TreeService {
 
     @Override
     public String storeId() {
-        return root.storeId();
+        return Maintenance.storeId(root);
     }
 
     private ConfigBranch branch(@Nullable String name) {
@@ -276,7 +277,7 @@ public final class RootService implements TreeService {
 
     @Override
     public List<DeletedBranch> deletedBranches() {
-        return root.deletedBranches().stream()
+        return Maintenance.deletedBranches(root).stream()
                 .map(each -> new DeletedBranch(each.name(), filter.commit(each.commit()), each.until()))
                 .toList();
     }

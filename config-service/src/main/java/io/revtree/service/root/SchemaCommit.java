@@ -8,7 +8,6 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Migration;
 import io.revtree.PreparedCommit;
-import io.revtree.PreparedMigration;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SchemaMismatchException;
@@ -103,7 +102,7 @@ final class SchemaCommit {
                 return end.apply(transaction, options);
             }
         }
-        PreparedMigration prepared = target.prepareMigration(migration(steps), progress);
+        Migration.Prepared prepared = target.prepareMigration(migration(steps), progress);
         result = prepared.schema();
         warnings = prepared.warnings();
         // A migration has no changes of nodes, and a search for them would convert the tree again.
@@ -129,7 +128,7 @@ final class SchemaCommit {
     }
 
     /** A dry run returns its refusal, since the steps and the counts help to decide on the remedy. */
-    private Outcome migrate(PreparedMigration prepared, Function<PreparedCommit, Outcome> end) {
+    private Outcome migrate(Migration.Prepared prepared, Function<PreparedCommit, Outcome> end) {
         try {
             converted = prepared.convertedValues();
             dropped = prepared.lostValues();

@@ -8,9 +8,9 @@ import io.revtree.Commit;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import io.revtree.FieldPath;
 import io.revtree.FoundNode;
-import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
 import io.revtree.NodeNotFoundException;
@@ -197,7 +197,9 @@ class SnapshotState implements TreeState {
         List<Descriptor> types = snapshot.typesOf(search.pattern());
         ValueFilter where = new ValueFilter(search.where(), types, schemaOf(types.get(0)), codec);
         String after = search.after();
-        return (after == null ? snapshot.find(search.pattern()) : snapshot.findAfter(search.pattern(), after))
+        return (after == null
+                        ? snapshot.find(search.pattern())
+                        : Bridge.CORE.findAfter(snapshot, search.pattern(), after))
                 .filter(node -> where.test(node.message()));
     }
 

@@ -6,6 +6,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.FieldPath;
 import io.revtree.FoundNode;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.TextMatches;
@@ -50,7 +51,8 @@ final class TextFinder {
         List<TextMatches.Match> matches = new ArrayList<>();
         int searched = 0;
         long bytes = 0;
-        try (Stream<FoundNode> all = after == null ? snapshot.find(pattern) : snapshot.findAfter(pattern, after)) {
+        try (Stream<FoundNode> all =
+                after == null ? snapshot.find(pattern) : Bridge.CORE.findAfter(snapshot, pattern, after)) {
             Iterator<FoundNode> nodes = all.iterator();
             while (nodes.hasNext()) {
                 if (matches.size() == limit || searched == TextMatches.NODES_MAX || bytes >= TextMatches.BYTES_MAX) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import io.revtree.ConfigPath;
-import io.revtree.FilePatterns;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.FilePatterns;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

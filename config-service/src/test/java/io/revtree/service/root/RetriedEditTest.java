@@ -16,6 +16,7 @@ import io.revtree.service.request.Write;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +59,8 @@ class RetriedEditTest {
         var _ = root.prepare(transaction -> {
                     run.accept(transaction);
                     if (isFirstTry.getAndSet(false)) {
-                        root.update(ADAPTER, other);
+                        CompletableFuture.runAsync(() -> root.update(ADAPTER, other))
+                                .join();
                     }
                 })
                 .submit();

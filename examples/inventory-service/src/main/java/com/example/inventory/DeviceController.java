@@ -59,14 +59,14 @@ class DeviceController {
     ResponseEntity<Device> get(@PathVariable String id) {
         NodePath<Device> path = DEVICES.child(id);
         ConfigSnapshot now = root.head();
-        return ResponseEntity.ok().eTag(now.revision(path.toString(), 0).toString()).body(now.get(path));
+        return ResponseEntity.ok().eTag(now.revision(path, 0).toString()).body(now.get(path));
     }
 
     /** Answers 412 if the device has changed since the client read it. */
     @PutMapping("/devices/{id}")
     void update(@PathVariable String id, @RequestHeader("If-Match") RevisionId etag, @RequestBody Device device) {
         NodePath<Device> path = DEVICES.child(id);
-        root.transactVoid(tx -> tx.require(path.toString(), 0, etag).update(path, device));
+        root.transactVoid(tx -> tx.require(path, 0, etag).update(path, device));
     }
 
     @GetMapping("/devices/{id}/history")
@@ -79,7 +79,7 @@ class DeviceController {
     /** Undoes the newest change of a device. Doing it again brings the change back. */
     @PostMapping("/devices/{id}/undo")
     void undo(@PathVariable String id) {
-        String path = DEVICES.child(id).toString();
+        NodePath<Device> path = DEVICES.child(id);
         try (Stream<Commit> log = root.log(path)) {
             log.findFirst().ifPresent(newest -> root.restore(path, newest.id() + "~1"));
         }

@@ -3,8 +3,8 @@ package io.revtree.examples.file;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.RefHints;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
@@ -174,7 +174,7 @@ final class FileStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return use(() -> hints.add(prefix, hint));
     }
 }

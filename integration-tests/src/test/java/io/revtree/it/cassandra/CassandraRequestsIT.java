@@ -19,7 +19,7 @@ import io.revtree.it.stand.Topology;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreUrl;
 import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
@@ -126,7 +126,7 @@ class CassandraRequestsIT {
 
     /** Calls every method of the store. */
     private static void doAll(KvStore store) {
-        Registration watch = store.watchRefs("", hint -> {});
+        RefSubscription watch = store.watchRefs("", hint -> {});
         store.publish(Map.of(A, bytes("a")), REF, null, bytes("one"));
         Eventually.holds(
                 "the store polls refs",

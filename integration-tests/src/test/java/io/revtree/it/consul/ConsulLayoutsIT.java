@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.Committed;
 import io.revtree.ConfigEvent;
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
-import io.revtree.TreeExistsException;
-import io.revtree.UnreadableTreeException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.it.Blobs;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
@@ -97,12 +98,12 @@ class ConsulLayoutsIT {
             assertThat(root.tags()).containsOnlyKeys(ODD_NAMES);
             assertThat(other.branches()).hasSize(1 + ODD_NAMES.size()).containsKeys(ODD_NAMES.toArray(new String[0]));
             assertThat(other.at(ODD_NAMES.get(0)).exists("/adapters/first")).isTrue();
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
 
             ODD_NAMES.forEach(name -> root.deleteBranch(name, Duration.ZERO));
             root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
             assertThat(root.collectGarbage().dead()).isPositive();
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
         }
     }
 
@@ -118,7 +119,7 @@ class ConsulLayoutsIT {
                 assertThat(opened.at("v1../x").exists("/adapters/first")).isTrue();
                 opened.add("/adapters", adapter("second"));
                 opened.tag("v2");
-                assertThat(opened.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(opened).faults()).isEmpty();
                 assertThat(opened.collectGarbage().dead()).isZero();
             }
         }
@@ -142,7 +143,7 @@ class ConsulLayoutsIT {
                 .contains("invalid key name", "release 0.1", "revtree copy");
         try (KvStore from = KvStores.open(url);
                 KvStore to = KvStores.open(proxy.url(tree + "-copy"))) {
-            ConfigRoot.copy(from, to);
+            Maintenance.copy(from, to, progress -> {});
             try (ConfigRoot copy = ConfigRoot.load(to, EMPTY)) {
                 assertThat(copy.exists("/adapters/first")).isTrue();
             }
@@ -162,7 +163,7 @@ class ConsulLayoutsIT {
                 assertThatThrownBy(() -> ConfigRoot.load(release01, EMPTY))
                         .isInstanceOf(UnreadableTreeException.class)
                         .hasMessageContaining("use a newer version");
-                assertThatThrownBy(() -> ConfigRoot.create(release01, EMPTY)).isInstanceOf(TreeExistsException.class);
+                assertThatThrownBy(() -> ConfigRoot.create(release01, EMPTY)).isInstanceOf(ConfigException.class);
             }
         }
     }
@@ -184,7 +185,7 @@ class ConsulLayoutsIT {
             try (KvStore store = KvStores.open(url.replace(tree, both));
                     ConfigRoot root = ConfigRoot.create(store, EMPTY)) {
                 created = root.exists("/");
-            } catch (TreeExistsException e) {
+            } catch (ConfigException e) {
                 created = false;
             }
             assertThat(created).as("round %s", round).isNotEqualTo(release01.get(1, TimeUnit.MINUTES));
@@ -212,7 +213,7 @@ class ConsulLayoutsIT {
                 ConfigRoot root = ConfigRoot.load(store, EMPTY)) {
             root.tag("v1");
             assertThat(root.exists("/adapters/first")).isTrue();
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
         }
         assertThat(consul.value(tree + "/~refs/meta")).as("the guard is back").isNotNull();
     }

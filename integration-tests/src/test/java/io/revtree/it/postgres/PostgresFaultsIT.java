@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.it.Blobs;
 import io.revtree.it.BusyTree;
@@ -228,10 +229,10 @@ class PostgresFaultsIT {
 
         try (KvStore store = KvStores.open(restored);
                 ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
             root.add("/adapters", Adapter.newBuilder().setId("later").build());
             root.collectGarbage();
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
             assertThat(root.head().count("/adapters")).isGreaterThan(before);
         }
     }

@@ -4,6 +4,7 @@ import static io.revtree.it.reconciler.PushProgram.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.Rounds;
 import io.revtree.it.Clients;
@@ -144,7 +145,7 @@ final class ProcessHistory implements AutoCloseable {
             assertArrival();
         }
         assertThat(devices.events().stream().skip(before)).containsOnly("call a");
-        assertThat(root.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(root).faults()).isEmpty();
     }
 
     private void editAtRandom() throws IOException {

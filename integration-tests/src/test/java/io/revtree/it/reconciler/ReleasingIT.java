@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
@@ -47,7 +48,7 @@ class ReleasingIT {
             try (KvStore store = KvStores.open(url);
                     ConfigRoot shell = ConfigRoot.load(store)) {
                 remove(omit(third), shell);
-                assertThat(shell.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(shell).faults()).isEmpty();
             }
         }
     }

@@ -15,7 +15,7 @@ import io.revtree.store.BlobId;
 import io.revtree.store.HostPort;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreUrl;
 import io.revtree.store.redis.RedisStoreProvider;
 import java.io.IOException;
@@ -121,7 +121,7 @@ class ExistingClientIT {
     private static void check(KvStore store) throws InterruptedException {
         BlockingQueue<String> hints = new LinkedBlockingQueue<>();
         try (store;
-                Registration registration = store.watchRefs("heads/", hints::add)) {
+                RefSubscription registration = store.watchRefs("heads/", hints::add)) {
             assertThat(registration).isNotNull();
             assertThat(store.publish(BLOBS, REF, null, bytes("one"))).isTrue();
             assertThat(hints.poll(1, TimeUnit.MINUTES)).startsWith("heads/");

@@ -12,7 +12,7 @@ import io.revtree.it.stand.Topology;
 import io.revtree.it.stand.Trace;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
@@ -458,7 +458,7 @@ class FaultsIT extends RedisServerTestBase {
         KvStore store = open(url);
         KvStore other = open(url);
         AtomicInteger hints = new AtomicInteger();
-        try (Registration registration = store.watchRefs("heads/", hint -> hints.incrementAndGet())) {
+        try (RefSubscription registration = store.watchRefs("heads/", hint -> hints.incrementAndGet())) {
             assertThat(registration).isNotNull();
             byte[] held = null;
             for (int i = 0; i < 5; i++) {

@@ -4,6 +4,7 @@ import static io.revtree.it.Blobs.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.Retention;
 import io.revtree.it.Blobs;
 import io.revtree.it.stand.Stand;
@@ -113,7 +114,7 @@ class LayoutIT {
             assertThat(blobKeys(name)).hasSizeGreaterThan(written);
             root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
             assertThat(root.collectGarbage().dead()).isPositive();
-            assertThat(root.verify().isSound()).isTrue();
+            assertThat(Maintenance.verify(root).isSound()).isTrue();
             assertThat(root.get("/adapters/19")).isEqualTo(adapter(19, "new"));
         }
         assertThat(blobKeys(name))
@@ -124,7 +125,7 @@ class LayoutIT {
         String copy = name + "-copy";
         try (KvStore store = KvStores.open(url(name));
                 KvStore target = KvStores.open(url(copy))) {
-            ConfigRoot.copy(store, target);
+            Maintenance.copy(store, target, progress -> {});
             assertThat(ConfigRoot.verify(target).isSound()).isTrue();
             assertThat(target.readRef("meta")).isEqualTo(meta);
         }

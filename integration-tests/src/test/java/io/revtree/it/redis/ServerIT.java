@@ -9,7 +9,7 @@ import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Topology;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreMoment;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ class ServerIT extends RedisServerTestBase {
         }
         KvStore store = open(mine);
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        Registration registration = store.watchRefs("heads/", heard::add);
+        RefSubscription registration = store.watchRefs("heads/", heard::add);
         assertThat(store.publish(BLOBS, REF, store.readRef(REF), bytes("one"))).isTrue();
         assertThat(heard.poll(1, TimeUnit.MINUTES)).isIn(REF, ANY);
         registration.close();
@@ -107,7 +107,7 @@ class ServerIT extends RedisServerTestBase {
         KvStore store = open(UrlOptions.with(named("heard-" + client, client), "pollInterval=1h"));
         KvStore other = open(named("heard-" + client, client));
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        Registration registration = store.watchRefs("heads/", heard::add);
+        RefSubscription registration = store.watchRefs("heads/", heard::add);
         assertThat(other.compareAndSetRef(REF, null, bytes("0"))).isTrue();
         assertThat(heard.poll(1, TimeUnit.MINUTES)).isIn(REF, ANY);
         for (int i = 0; i < 5; i++) {

@@ -2,7 +2,7 @@ package io.revtree.it.release;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStores;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
@@ -78,7 +78,7 @@ final class PredictableStore extends ForwardingStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         hint.accept(HINT);
         return () -> {};
     }

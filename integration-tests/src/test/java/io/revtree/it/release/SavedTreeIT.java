@@ -9,6 +9,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.Maintenance;
 import io.revtree.Migration;
 import io.revtree.Retention;
 import io.revtree.Verification;
@@ -92,7 +93,7 @@ class SavedTreeIT {
                 ConfigRoot root = ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
             assertThat(TreeRecord.history(root)).isEqualTo(release.readLines("history.txt"));
             assertContents(release, root);
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
         }
     }
 
@@ -110,7 +111,7 @@ class SavedTreeIT {
                 root.merge("later", "main");
                 root.prune(Retention.lastCommits(2));
                 root.collectGarbage();
-                assertThat(root.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(root).faults()).isEmpty();
             }
             try (ConfigRoot root =
                     ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
@@ -137,7 +138,7 @@ class SavedTreeIT {
                     ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
                 assertThat(TreeRecord.history(root)).isEqualTo(release.readLines("history.txt"));
                 assertContents(release, root);
-                assertThat(root.verify().faults()).isEmpty();
+                assertThat(Maintenance.verify(root).faults()).isEmpty();
             }
         }
     }
@@ -190,7 +191,7 @@ class SavedTreeIT {
                 rollouts.finishTheKinds();
                 rollouts.passTheNoteOn();
             }
-            assertThat(root.verify().faults()).isEmpty();
+            assertThat(Maintenance.verify(root).faults()).isEmpty();
         }
     }
 
@@ -298,7 +299,7 @@ class SavedTreeIT {
                     work.landTheSharedProposal(server);
                 }
             }
-            Verification verification = root.verify();
+            Verification verification = Maintenance.verify(root);
             assertThat(verification.faults()).isEmpty();
             assertThat(verification.harmless()).isEmpty();
         }

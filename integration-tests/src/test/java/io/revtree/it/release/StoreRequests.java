@@ -10,7 +10,7 @@ import io.revtree.it.stand.Eventually;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -76,7 +76,7 @@ final class StoreRequests {
         PredictableStore.FAULTS.forEach(
                 name -> assertThatThrownBy(() -> store.readRef(name)).isInstanceOf(RuntimeException.class));
         List<String> hints = new CopyOnWriteArrayList<>();
-        Registration watch = store.watchRefs("heads/", hints::add);
+        RefSubscription watch = store.watchRefs("heads/", hints::add);
         Eventually.holds("the hint arrives", () -> hints.contains(PredictableStore.HINT));
         watch.close();
     }

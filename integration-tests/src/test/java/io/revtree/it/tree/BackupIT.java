@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Ports;
 import io.revtree.it.stand.Stand;
@@ -107,7 +108,7 @@ class BackupIT {
                         ConfigRoot root = ConfigRoot.load(store)) {
                     return root.log().toList().equals(saved)
                             && root.exists("/adapters/saved")
-                            && root.verify().faults().isEmpty();
+                            && Maintenance.verify(root).faults().isEmpty();
                 }
             });
         } finally {

@@ -44,7 +44,7 @@ final class FailingStoreProgram {
             KvStore store = KvStores.open(wired);
             ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance());
             Registration watch = root.watch("/adapters/*", event -> System.out.println(event));
-            io.revtree.store.Registration hints = store.watchRefs("", hint -> {});
+            io.revtree.store.RefSubscription hints = store.watchRefs("", hint -> {});
             root.add("/adapters", Adapter.newBuilder().setId("1").build());
             System.out.println(store + " " + root + " " + watch + " " + hints);
             wire.cut();

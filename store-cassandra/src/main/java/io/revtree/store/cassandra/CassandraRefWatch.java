@@ -1,7 +1,7 @@
 package io.revtree.store.cassandra;
 
 import io.revtree.store.RefHints;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.internal.WatchThread;
 import io.revtree.store.internal.WatchedFolders;
@@ -42,8 +42,8 @@ final class CassandraRefWatch {
         this.store = store;
     }
 
-    Registration add(String prefix, Consumer<String> hint) {
-        Registration registration = folders.add(prefix, hints.add(prefix, hint));
+    RefSubscription add(String prefix, Consumer<String> hint) {
+        RefSubscription registration = folders.add(prefix, hints.add(prefix, hint));
         thread.start("revtree-watch " + store, this::run);
         return registration;
     }

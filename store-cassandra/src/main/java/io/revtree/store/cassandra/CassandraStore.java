@@ -9,8 +9,8 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.ReadRetries;
 import io.revtree.store.RefHints;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
@@ -256,7 +256,7 @@ final class CassandraStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         checkOpen();
         return watch.add(prefix, hint);
     }

@@ -11,8 +11,8 @@ import io.grpc.Status;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.RefHints;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
@@ -237,9 +237,9 @@ final class EtcdStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         cluster.checkOpen();
-        Registration registration = hints.add(prefix, hint);
+        RefSubscription registration = hints.add(prefix, hint);
         try {
             startWatch();
         } catch (RuntimeException e) {

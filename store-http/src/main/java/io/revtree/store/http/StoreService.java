@@ -2,7 +2,7 @@ package io.revtree.store.http;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
@@ -248,7 +248,7 @@ public final class StoreService {
     private void watch(String prefix, DataOutputStream out, BooleanSupplier isAllowed) throws IOException {
         BlockingQueue<String> names = new LinkedBlockingQueue<>();
         watches.add(names);
-        try (Registration watching = store.watchRefs(prefix, names::add)) {
+        try (RefSubscription watching = store.watchRefs(prefix, names::add)) {
             out.writeByte(StoreFrames.OK);
             out.flush();
             while (!isClosed) {

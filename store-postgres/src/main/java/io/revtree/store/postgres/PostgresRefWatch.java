@@ -1,7 +1,7 @@
 package io.revtree.store.postgres;
 
 import io.revtree.store.RefHints;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.internal.WatchedFolders;
 import java.time.Duration;
@@ -33,8 +33,8 @@ final class PostgresRefWatch {
         thread.setDaemon(true);
     }
 
-    Registration add(String prefix, Consumer<String> hint) {
-        Registration registration = folders.add(prefix, hints.add(prefix, hint));
+    RefSubscription add(String prefix, Consumer<String> hint) {
+        RefSubscription registration = folders.add(prefix, hints.add(prefix, hint));
         if (!started.getAndSet(true)) {
             thread.start();
         }

@@ -2,8 +2,8 @@ package io.revtree.store.postgres;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import java.nio.charset.StandardCharsets;
@@ -218,7 +218,7 @@ final class PostgresStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         requests.checkOpen();
         return watch.add(prefix, hint);
     }

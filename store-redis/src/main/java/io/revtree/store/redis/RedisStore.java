@@ -4,8 +4,8 @@ import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.LayoutMark;
 import io.revtree.store.RefHints;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import io.revtree.store.StoreUnavailableException;
@@ -310,9 +310,9 @@ final class RedisStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         master.checkOpen();
-        Registration registration = hints.add(prefix, hint);
+        RefSubscription registration = hints.add(prefix, hint);
         watch.start();
         return registration;
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import java.io.IOException;
 import java.util.Arrays;
@@ -195,7 +195,7 @@ class ConnectionsTest {
                 KvStore store =
                         KvStores.open("redis://127.0.0.1:" + server.port() + "/x?pollInterval=10ms&client=" + client)) {
             BlockingQueue<String> hints = new LinkedBlockingQueue<>();
-            Registration registration = store.watchRefs("heads/", hints::add);
+            RefSubscription registration = store.watchRefs("heads/", hints::add);
             assertThat(hints.poll(1, TimeUnit.MINUTES)).isEqualTo("heads/");
             Integer first = subscribed.take();
             moves.incrementAndGet();

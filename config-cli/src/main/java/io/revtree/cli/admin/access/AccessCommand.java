@@ -106,6 +106,7 @@ public final class AccessCommand extends ServiceCommand {
         schema.layers().keySet().forEach(unchecked::inherits);
         try (KvStore memory = KvStores.open("memory:");
                 ConfigRoot empty = ConfigRoot.builder(memory, unchecked.build())
+                        .follow(false)
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             Patterns patterns = new Patterns(empty, schema, this::note);
             AccessRules rules = read(patterns);

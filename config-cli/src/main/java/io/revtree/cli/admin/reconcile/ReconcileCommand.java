@@ -83,6 +83,7 @@ public final class ReconcileCommand extends ServiceCommand {
             "--check",
             "--absent-exit",
             "--identity",
+            "--ignoring",
             "--observe",
             "--observe-every",
             "--repair",

@@ -63,6 +63,14 @@ public final class ReconcilerOptions {
     private @Nullable String identity;
 
     @Option(
+            names = "--ignoring",
+            paramLabel = "FIELD",
+            split = ",",
+            description = "Changes of these fields make no target due, such as a status that the command stores."
+                    + " The option is stored; --ignoring none removes it.")
+    private String @Nullable [] ignored;
+
+    @Option(
             names = "--native",
             description = "Give nodes to the command or the agents as get --native prints them."
                     + " The option is stored, and switching it calls all targets again.")
@@ -160,6 +168,7 @@ public final class ReconcilerOptions {
         set("--calls-per-second", callsPerSecond, builder::callsPerSecond);
         set("--pause-after", pauseAfter, builder::pauseAfterFailures);
         set("--identity", identity, builder::identity);
+        set("--ignoring", ignored, builder::ignoring);
         set("--instance", instance, builder::instance);
         if (isNative && isNotNative) {
             throw new UsageFault("give either --native or --no-native");

@@ -120,6 +120,7 @@ public final class InitCommand extends StoreCommand {
         secrets.checkKeyOf(schema);
         try (KvStore store = KvStores.open(url);
                 ConfigRoot tree = ConfigRoot.builder(store, schema)
+                        .follow(false)
                         .branch(branch())
                         .author(author.name(terminal()))
                         .message(message)

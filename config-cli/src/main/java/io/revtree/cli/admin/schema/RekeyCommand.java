@@ -88,6 +88,7 @@ public final class RekeyCommand extends StoreCommand {
             String next = isReused ? keyring.publicKey() : newKey(keyring);
             try (ConfigRoot root = ConfigRoot.builder(
                             store, stored.toBuilder().sealWith(next).build())
+                    .follow(false)
                     .branch(branch())
                     .author(author.name(terminal()))
                     .keyring(keyring)
@@ -126,7 +127,8 @@ public final class RekeyCommand extends StoreCommand {
     }
 
     private Schema storedSchema(KvStore store) {
-        try (ConfigRoot root = ConfigRoot.builder(store).branch(branch()).load()) {
+        try (ConfigRoot root =
+                ConfigRoot.builder(store).follow(false).branch(branch()).load()) {
             return root.head().schema();
         }
     }

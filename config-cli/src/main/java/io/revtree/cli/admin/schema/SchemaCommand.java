@@ -1,7 +1,6 @@
 package io.revtree.cli.admin.schema;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.Violation;
@@ -15,6 +14,7 @@ import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.service.advice.SchemaRisks;
 import io.revtree.service.folder.FileSchemas;
 import io.revtree.service.proto.SchemaText;

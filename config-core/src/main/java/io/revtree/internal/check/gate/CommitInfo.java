@@ -1,11 +1,11 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.ChangeId;
-import io.revtree.LimitExceededException;
 import io.revtree.TransactionId;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.status.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;

@@ -29,10 +29,23 @@ final class RuleCheck {
     /**
      * Reports the violations.
      *
-     * @throws io.revtree.InvalidSchemaException if a rule cannot be enforced
+     * @throws io.revtree.internal.fault.InvalidSchemaException if a rule cannot be enforced
      * @throws io.revtree.SchemaMismatchException if the program lacks the module for rules
      */
     void reportTo(Findings out) {
+        reportStored(out);
+        TreeRules ofProgram = commit.moves() && out.count() == 0 ? bySchema.ofProgram(commit.schemaAfter()) : null;
+        if (ofProgram != null && commit.info().leniency() != Leniency.IGNORE_RULES) {
+            // Other programs may break these rules, so only the change counts.
+            ofProgram.checkEnforceable();
+            ofProgram.checkChange(
+                    commit.before().in(ofProgram.context(), stored.get()),
+                    typed(commit.after(), ofProgram),
+                    out::addLazily);
+        }
+    }
+
+    private void reportStored(Findings out) {
         TreeRules rules = commit.moves() ? bySchema.of(commit.schemaAfter()) : null;
         if (rules == null) {
             return;

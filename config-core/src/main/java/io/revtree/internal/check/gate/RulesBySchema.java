@@ -1,8 +1,10 @@
 package io.revtree.internal.check.gate;
 
+import io.revtree.ConfigPath;
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.check.rules.TreeRules;
 import io.revtree.internal.check.rules.TypedTree;
+import io.revtree.internal.check.rules.UniqueValue;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.inherit.EffectiveChange;
@@ -29,6 +31,7 @@ public final class RulesBySchema implements TreeSecrets.Rules {
 
     private final Function<BlobId, TreeSchema> schemas;
     private final Function<BlobId, TreeContext> contexts;
+    private final Function<BlobId, @Nullable TreeRules> ofProgram;
     private final Map<BlobId, TreeRules> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
     /**
@@ -36,16 +39,41 @@ public final class RulesBySchema implements TreeSecrets.Rules {
      *
      * @param schemas reads a schema by its id
      * @param contexts returns the types for a schema: they have all its fields, under its names
+     * @param ofProgram returns the rules of the program if a schema lacks some of them; otherwise null
      */
-    public RulesBySchema(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts) {
+    public RulesBySchema(
+            Function<BlobId, TreeSchema> schemas,
+            Function<BlobId, TreeContext> contexts,
+            Function<BlobId, @Nullable TreeRules> ofProgram) {
+        this.ofProgram = ofProgram;
         this.schemas = schemas;
         this.contexts = contexts;
     }
 
-    /** Returns whether a schema has rules, without compiling them. A schema with inheritance always has some. */
+    /** Returns whether rules hold for a commit with a schema, without compiling them. A schema with inheritance always has some. */
     public boolean hasRules(BlobId schema) {
         TreeSchema known = schemas.apply(schema);
-        return known.hasRules() || known.inherits();
+        return known.hasRules() || known.inherits() || ofProgram(schema) != null;
+    }
+
+    /** Returns the rules that hold for the program's own commits besides those of their schema; null for none. */
+    @Nullable
+    TreeRules ofProgram(BlobId schema) {
+        return ofProgram.apply(schema);
+    }
+
+    /**
+     * Returns the path of the node that has a value of a field which the schema or the program declares unique; null if none has.
+     *
+     * @param stored a similar tree that is in the store
+     */
+    public @Nullable ConfigPath lookUp(UniqueValue wanted, BlobId schema, Tree tree, Tree stored) {
+        TreeRules rules = of(schema);
+        rules = rules != null && rules.indexes(wanted) ? rules : ofProgram(schema);
+        if (rules == null || !rules.indexes(wanted)) {
+            throw wanted.notUnique();
+        }
+        return rules.lookUp(wanted, tree.hash().in(rules.context(), stored));
     }
 
     /** Returns the schemas before and after a commit. The first commit counts as keeping its schema. */

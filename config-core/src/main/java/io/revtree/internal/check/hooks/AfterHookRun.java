@@ -191,7 +191,7 @@ public final class AfterHookRun {
         setDeadline(until);
         call = now;
         try {
-            hook.accept(change.get());
+            RunningFunctions.runOutside(() -> hook.accept(change.get()));
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {

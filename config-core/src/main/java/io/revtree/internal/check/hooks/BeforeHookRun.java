@@ -52,7 +52,7 @@ public final class BeforeHookRun {
         if (seen != null && seen.isAll(head, hashed)) {
             return made;
         }
-        Worktree worktree = new Worktree(hooks, id, () -> filter, hashed, new ReadSet(false));
+        Worktree worktree = new Worktree(hooks, id, () -> filter, hashed, new ReadSet(ReadSet.Isolation.MERGING));
         hooks.show(worktree, head, hashed, seen);
         Tree result = worktree.tree();
         boolean isUnedited = result == hashed && worktree.required().isEmpty();

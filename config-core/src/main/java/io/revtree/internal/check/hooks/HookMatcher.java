@@ -2,7 +2,7 @@ package io.revtree.internal.check.hooks;
 
 import io.revtree.ChangeKind;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.node.Container;

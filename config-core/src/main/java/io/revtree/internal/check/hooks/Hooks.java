@@ -5,11 +5,11 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.RejectedChangeException;
 import io.revtree.TransactionId;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
@@ -33,6 +33,7 @@ public final class Hooks {
     private final Duration limit;
     private final TimeLimit timeLimit;
     private final OpenProxies proxies = new OpenProxies();
+    private final RunningFunctions functions = new RunningFunctions();
     private final HookReports reports;
     private final AfterHookQueue afterHookQueue;
     private final SlowHookMonitor slowHookMonitor;
@@ -59,6 +60,11 @@ public final class Hooks {
     /** Returns the open proxies. */
     public OpenProxies proxies() {
         return proxies;
+    }
+
+    /** Returns the functions of transactions that are running on the branch. */
+    public RunningFunctions functions() {
+        return functions;
     }
 
     /**
@@ -243,26 +249,6 @@ public final class Hooks {
                     "a before hook is running for this change, so this thread cannot start another transaction or"
                             + " commit on the branch; edit through the root, the branch, a proxy or transact, which"
                             + " join the change, or commit in an after hook");
-        }
-    }
-
-    /**
-     * Runs edits in a thread that runs a before hook, and lets them join another worktree.
-     *
-     * @param within the worktree that the edits join
-     */
-    public <R> R redirected(Worktree within, Supplier<R> edits) {
-        ThreadHookState state = ThreadHookState.enter();
-        RunningHook outer = state.running();
-        if (outer == null) {
-            throw new IllegalStateException("no before hook is running in this thread");
-        }
-        state.setRunning(new RunningHook(this, within, outer.path(), outer.depth(), outer.untilNanos(), outer));
-        try {
-            return edits.get();
-        } finally {
-            state.setRunning(outer);
-            state.leave();
         }
     }
 

@@ -2,8 +2,8 @@ package io.revtree.internal.check.hooks;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.KeyChangeException;
 import io.revtree.TypeMismatchException;
+import io.revtree.internal.fault.KeyChangeException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ReadHooks;

@@ -1,7 +1,8 @@
 package io.revtree.internal.check.hooks;
 
-import io.revtree.ClosedTransactionException;
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
+import io.revtree.FaultKind;
 import io.revtree.TransactionId;
 import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.FieldFilter;
@@ -27,6 +28,7 @@ public final class Worktree {
     private final Set<ConfigPath> required = new LinkedHashSet<>();
     private final Set<ConfigPath> decided = new LinkedHashSet<>();
     private @Nullable Tree tree;
+    private long edits;
 
     /**
      * Owner of the nodes that only this worktree has, and that may be changed in place; null if the tree is shared.
@@ -60,7 +62,7 @@ public final class Worktree {
     /**
      * Returns the current tree.
      *
-     * @throws ClosedTransactionException if the transaction has ended
+     * @throws ConfigException if the transaction has ended
      */
     public Tree tree() {
         if (owner != null) {
@@ -73,7 +75,7 @@ public final class Worktree {
     private Tree open() {
         Tree now = tree;
         if (now == null) {
-            throw new ClosedTransactionException("transaction " + id + " has ended; begin a new one");
+            throw new ConfigException(FaultKind.INVALID, null, "transaction " + id + " has ended; begin a new one");
         }
         return now;
     }
@@ -109,6 +111,12 @@ public final class Worktree {
         } else {
             editInPlace(edit);
         }
+        edits++;
+    }
+
+    /** Returns the number of edits that were made, also of those that were undone. */
+    public long edits() {
+        return edits;
     }
 
     private void editWithHooks(UnaryOperator<Tree> edit, @Nullable Guard guard) {
@@ -122,18 +130,16 @@ public final class Worktree {
             after = after.hash();
             guard.judgeEdit(before, after);
         }
+        tree = before;
+        Runnable undo = savepoint();
         tree = after;
-        int requiredBefore = required.size();
-        int decidedBefore = decided.size();
         boolean accepted = false;
         try {
             hooks.show(this, before, after, null);
             accepted = true;
         } finally {
-            if (!accepted && tree != null) {
-                tree = before;
-                removeAfter(required, requiredBefore);
-                removeAfter(decided, decidedBefore);
+            if (!accepted) {
+                undo.run();
             }
         }
         Tree hooked = tree(); // fails if a hook has ended the transaction
@@ -180,13 +186,18 @@ public final class Worktree {
         decided.addAll(UpdatedPaths.between(before, tree()));
     }
 
-    /** Takes over the tree of a nested transaction that a hook has completed. */
-    public void take(Worktree part) {
-        decided.addAll(UpdatedPaths.between(tree(), part.tree()));
-        decided.addAll(part.decided);
-        tree = part.tree();
-        owner = null;
-        required.addAll(part.required);
+    /** Returns the action that undoes all edits from now on. The reads stay, since their results may still be used. */
+    public Runnable savepoint() {
+        Tree before = tree();
+        int requiredBefore = required.size();
+        int decidedBefore = decided.size();
+        return () -> {
+            if (!hasEnded()) {
+                rebase(before);
+                removeAfter(required, requiredBefore);
+                removeAfter(decided, decidedBefore);
+            }
+        };
     }
 
     /** Replaces the tree by its merge with what others committed. Hooks see that at the commit. */

@@ -1,14 +1,18 @@
 package io.revtree.internal.check.rules;
 
-import io.revtree.InvalidSchemaException;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.ConfigPath;
 import io.revtree.Violation;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.internal.proto.evolution.SchemaCompatibility;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.inherit.Layering;
 import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.path.PathTranslation;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
@@ -80,6 +84,29 @@ public final class TreeRules {
 
     References references() {
         return references;
+    }
+
+    /** Returns whether a value is that of a unique field. */
+    public boolean indexes(UniqueValue wanted) {
+        FieldDescriptor field = wanted.fieldIn(context.rootType());
+        return field != null && schema.uniqueFields().contains(field.getFullName());
+    }
+
+    /**
+     * Returns the path of the node that has such a value, as the reader spells it; null if none has.
+     *
+     * @param tree hashed, and of this context
+     */
+    public @Nullable ConfigPath lookUp(UniqueValue wanted, Tree tree) {
+        NodeType own = context.rootType();
+        FieldDescriptor field = Objects.requireNonNull(wanted.fieldIn(own));
+        ConfigPath container =
+                Objects.requireNonNull(PathTranslation.translate(wanted.container(), wanted.types(), own));
+        // A commit compares the lookups in two trees by turns, so each tree needs a line of its own.
+        LazyPath found = unique.lookUp(new TypedTree(tree, tree.id().toString()), container, field, wanted.text(field));
+        return found == null
+                ? null
+                : PathTranslation.translate(ConfigPath.parse(found.toString()), own, wanted.types());
     }
 
     /** Returns whether the rules are those of an earlier schema, so that unchanged nodes need no check. */

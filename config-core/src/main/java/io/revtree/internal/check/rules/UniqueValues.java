@@ -1,5 +1,7 @@
 package io.revtree.internal.check.rules;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.ConfigPath;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Node;
@@ -95,8 +97,22 @@ final class UniqueValues {
 
     private static @Nullable String term(LazyPath place, MarkedFields.Value value) {
         LazyPath member = place.member();
-        return member == null
-                ? null
-                : member.parent().pathOf(member.field()) + '\n' + value.field().getFullName() + '\n' + value.text();
+        return member == null ? null : term(member.parent().pathOf(member.field()), value.field(), value.text());
+    }
+
+    private static String term(String container, FieldDescriptor field, String text) {
+        return container + '\n' + field.getFullName() + '\n' + text;
+    }
+
+    /** Returns the child of a container that has a value; null if none has. */
+    @Nullable
+    LazyPath lookUp(TypedTree state, ConfigPath container, FieldDescriptor field, String text) {
+        String term = term(state.tree().spelled(container).toString(), field, text);
+        ValueIndex.State known = index.of(state);
+        return known.candidates(term)
+                .filter(place -> known.occurrences(place, term).findAny().isPresent())
+                .findFirst()
+                .map(LazyPath::member)
+                .orElse(null);
     }
 }

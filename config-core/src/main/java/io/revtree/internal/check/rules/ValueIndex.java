@@ -1,6 +1,6 @@
 package io.revtree.internal.check.rules;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;

@@ -32,7 +32,7 @@ final class ValueRules {
      * Compiles the rules of a schema.
      *
      * @throws SchemaMismatchException if the program lacks the module
-     * @throws io.revtree.InvalidSchemaException if a rule cannot be enforced
+     * @throws io.revtree.internal.fault.InvalidSchemaException if a rule cannot be enforced
      */
     ValueRules(TreeSchema schema) {
         this.byType = schema.hasRules() ? compiler().compile(schema.ruleSource()) : Map.of();

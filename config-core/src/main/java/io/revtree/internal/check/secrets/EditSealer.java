@@ -3,7 +3,7 @@ package io.revtree.internal.check.secrets;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.Node;

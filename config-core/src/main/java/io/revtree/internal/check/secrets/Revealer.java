@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** Gives readers the plain values of secrets. It keeps none of them. Thread-safe. */
 public final class Revealer implements ReadHooks {
 
+    /** Throws for a secret that stays sealed, so that no device gets a sealed text as a password. */
+    public static final Consumer<Violation> REFUSAL = spoiled -> {
+        throw new SecretException(spoiled.path(), spoiled.field() + " " + spoiled.message());
+    };
+
     private final TreeSecrets secrets;
     private final NodeType root;
     private final @Nullable Keyring keyring;

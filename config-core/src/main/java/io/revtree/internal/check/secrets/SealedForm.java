@@ -1,7 +1,7 @@
 package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.tree.object.Envelope;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -2,8 +2,8 @@ package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
 import io.revtree.Keyring;
-import io.revtree.SealedText;
 import io.revtree.Violation;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.spi.NodeRules;

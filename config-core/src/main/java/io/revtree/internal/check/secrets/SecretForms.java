@@ -1,7 +1,7 @@
 package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.ByteString;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.ArrayDeque;

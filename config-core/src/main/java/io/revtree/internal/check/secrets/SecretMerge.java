@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.tree.merge.MergeSettings;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.merge.ThreeWayMerge.Merged;

@@ -1,6 +1,7 @@
 package io.revtree.internal.commit.branch;
 
 import io.revtree.ChangeId;
+import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
@@ -11,10 +12,12 @@ import io.revtree.internal.check.gate.Checks;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.hooks.Hooks;
+import io.revtree.internal.check.rules.UniqueValue;
 import io.revtree.internal.check.secrets.EditSealer;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.repository.BoundedCalls;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.tree.node.TreeContext;
@@ -31,7 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +85,6 @@ public final class Branch {
     private final List<WorkflowGuard> guards;
     private final Hooks hooks;
     private final Checks checks;
-
-    /** The number of {@link RunningFunction}s that are serializable, in all threads. Without one, a read needs no thread-local lookup. */
-    final AtomicInteger serializableFunctions = new AtomicInteger();
 
     private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -151,16 +150,40 @@ public final class Branch {
     }
 
     /**
-     * Returns the time since the store last showed the head, by the root's clock. It is 0 if no other process can write the store, or
-     * the program has chosen whether to follow them.
+     * Returns the {@link #head} for a read.
+     *
+     * @throws io.revtree.SchemaMismatchException if the branch has moved on to a schema that the program cannot read, so that the known
+     *     head is outdated for good
      */
-    public long uncheckedMillis() {
-        return headReader.uncheckedMillis();
+    public BranchHead headToRead() {
+        headReader.checkFits();
+        return head();
+    }
+
+    /** Returns the time since the store last showed the known head. */
+    public Duration headAge() {
+        return headReader.age();
+    }
+
+    /** Returns whether a value that the branch's ref has in the store is that of the known head, which then counts as confirmed. */
+    public boolean confirm(byte @Nullable [] value) {
+        boolean isKnown = head().hasValue(value);
+        if (isKnown) {
+            headReader.confirmed();
+        }
+        return isKnown;
     }
 
     /** Returns the tree of a head, which may be that of a draft, with the types of a context. */
     public Tree treeOf(BranchHead head, TreeContext context) {
         return head.tree().in(context, head().tree());
+    }
+
+    /** Returns the node that has a unique value in a tree near the head; null if none has. */
+    public @Nullable ConfigPath lookUp(UniqueValue wanted, Tree tree) {
+        BranchHead head = head();
+        return checks.rules()
+                .lookUp(wanted, repository.programSchema().next(head.commit().schema()), tree, head.tree());
     }
 
     /** Returns the tree of a head with the types of an update, as hooks compare the two. They do not see the changes of a rewrite. */
@@ -194,24 +217,31 @@ public final class Branch {
      * @throws RevisionNotFoundException if the branch was deleted
      */
     public BranchHead refresh() {
-        sharedRead.run();
+        sharedRead.run(BoundedCalls.nanosLeft());
         return head();
     }
 
     /**
      * Reads the head on which a write begins that is not made anew on each head, such as a transaction. On an outdated head, an edit that
-     * repeats the known value would look like no change, and be lost in the merge. Like a commit, this read is tried several times, and
-     * holds an interrupt back.
+     * repeats the known value would look like no change, and be lost in the merge. Like a commit, this read is tried several times.
+     *
+     * @throws CommitWithdrawnException if a try fails after an interrupt
      */
     public BranchHead refreshForWrite() {
+        long deadline = repository.commitDeadline();
         boolean interrupted = false;
         try {
             for (int tries = 1; ; tries++) {
                 interrupted |= Thread.interrupted();
                 try {
-                    return refresh();
+                    return repository.until(deadline, this::refresh);
                 } catch (StoreUnavailableException e) {
-                    if (tries == Drafter.UNAVAILABLE_MAX) {
+                    interrupted |= Thread.interrupted();
+                    if (interrupted) {
+                        throw new CommitWithdrawnException("a transaction on branch '" + name
+                                + "' was withdrawn because its thread was interrupted; nothing was committed");
+                    }
+                    if (tries == Drafter.UNAVAILABLE_MAX || SystemCalls.nanoTime() - deadline >= 0) {
                         throw e;
                     }
                     Retries.pause(tries);
@@ -247,6 +277,11 @@ public final class Branch {
         }
         refresh();
         return true;
+    }
+
+    /** Returns whether commits of this process are under way, or the store has shown the head within a time. */
+    public boolean isBusy(long nanos) {
+        return !groupCommit.isIdle() || headAge().toNanos() < nanos;
     }
 
     /** Registers a listener, which is called in the thread that sees the branch move. */
@@ -290,6 +325,7 @@ public final class Branch {
      */
     public Draft commit(CommitInfo info, CommitAttempt attempt) {
         checks.refuseInCheck();
+        hooks.functions().refuse("a separate commit");
         return info.deadline() == null
                 ? run(info, attempt)
                 : deadlines.get().commit(this, info, attempt, recorded -> run(info, recorded));
@@ -297,6 +333,10 @@ public final class Branch {
 
     private Draft run(CommitInfo info, CommitAttempt attempt) {
         PendingCommit pending = groupCommit.enter(info, attempt);
+        return repository.until(pending.deadlineNanos, () -> run(pending));
+    }
+
+    private Draft run(PendingCommit pending) {
         try {
             while (true) {
                 // Wait until there is something for this thread to do. A commit that loses the head to another writer
@@ -313,7 +353,6 @@ public final class Branch {
                     case RETURN -> {
                         reports.ended(pending);
                         Draft landed = pending.outcome();
-                        RunningFunction.landed(this, landed);
                         follower.returning(landed, scheduler.isQueued());
                         return landed;
                     }
@@ -430,6 +469,9 @@ public final class Branch {
             return;
         }
         scheduler.drafted(SystemCalls.nanoTime() - began);
+        if (pending.isOvertaken) { // it has lost without a publish, and would do so for ever beside a quicker process
+            boolean _ = scheduler.lost(++pending.overtakings, head(), 0);
+        }
         groupCommit.drafted(pending, draft);
     }
 

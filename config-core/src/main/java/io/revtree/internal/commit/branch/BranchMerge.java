@@ -2,7 +2,6 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
-import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -14,6 +13,7 @@ import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.ForwardMerge;
 import io.revtree.internal.commit.repository.ForwardMerge.Side;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.NoCommonAncestorException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;

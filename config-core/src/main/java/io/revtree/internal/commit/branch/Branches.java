@@ -1,6 +1,5 @@
 package io.revtree.internal.commit.branch;
 
-import io.revtree.InvalidNameException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
@@ -8,6 +7,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.BlobId;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +50,14 @@ public final class Branches {
     /** Returns the deadlines of the tree's commits. */
     public DeadlineGuard deadlines() {
         return Objects.requireNonNull(deadlines);
+    }
+
+    /** Refuses a step if this thread runs the function of a transaction on a branch. It reads nothing from the store. */
+    public void refuseInFunction(String name, String step) {
+        Branch known = open.get(name);
+        if (known != null) {
+            known.hooks().functions().refuse(step);
+        }
     }
 
     /**

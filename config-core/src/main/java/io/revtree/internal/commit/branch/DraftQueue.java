@@ -202,4 +202,10 @@ final class DraftQueue {
         PendingCommit current = drafting;
         return current != null && current.thread == Thread.currentThread() ? current : null;
     }
+
+    /** Returns the commit whose draft is being built; null if there is none. */
+    @Nullable
+    PendingCommit drafting() {
+        return drafting;
+    }
 }

@@ -3,7 +3,6 @@ package io.revtree.internal.commit.branch;
 import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
 import io.revtree.DeadlineException;
-import io.revtree.ReconcilerException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.Violation;
 import io.revtree.internal.check.gate.Candidate;
@@ -13,6 +12,7 @@ import io.revtree.internal.check.gate.OneofCheck;
 import io.revtree.internal.check.gate.RemovedFieldCheck;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.check.gate.SecretCheck;
+import io.revtree.internal.check.gate.UnsealedFieldCheck;
 import io.revtree.internal.check.gate.UnstoredFieldCheck;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.hooks.TimeLimit;
@@ -25,6 +25,7 @@ import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.evolution.SchemaCompatibility;
@@ -34,6 +35,7 @@ import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.Retries;
+import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreUnavailableException;
 import java.util.List;
@@ -118,6 +120,9 @@ final class Drafter {
             } catch (StoreUnavailableException e) {
                 if (Thread.currentThread().isInterrupted()) { // a store need not serve such a thread
                     throw pending.withdrawn(branch, "was interrupted");
+                }
+                if (SystemCalls.nanoTime() - pending.deadlineNanos >= 0) {
+                    throw e;
                 }
                 unavailable = e;
             } catch (RuntimeException refusal) { // functions of the user throw what they like
@@ -329,11 +334,16 @@ final class Drafter {
                         base.tree().in(secrets.context(), stored), next.tree().in(secrets.context(), stored));
     }
 
-    /** Refuses edits that lose values because the program's types differ from the stored ones. */
+    /** Refuses edits that lose or expose values because the program's types differ from the stored ones. */
     private void checkProgram(BranchHead base, BranchUpdate update, NextState next) {
         LackedFields unstored = repository.programSchema().fitTo(next.schema()).unstored();
         if (!unstored.isEmpty()) {
             UnstoredFieldCheck.refuseValues(unstored, start(base, update, next.tree(), next.schema()), next.tree());
+        }
+        LackedFields unsealed = repository.programSchema().fitTo(next.schema()).unsealed();
+        if (!unsealed.isEmpty()
+                && update instanceof BranchUpdate.Change) { // a merge brings values that are stored already
+            UnsealedFieldCheck.refuseValues(unsealed, start(base, update, next.tree(), next.schema()), next.tree());
         }
         if (repository.programSchema().fitTo(base.commit().schema()).joinsFields()) {
             OneofCheck.checkEdited(start(base, update, next.tree(), next.schema()), next.tree());

@@ -105,7 +105,12 @@ final class GroupCommit {
      */
     BranchHead adopt(BranchHead read, long version) {
         synchronized (lock) {
-            return drafts.adopt(read, version);
+            BranchHead head = drafts.adopt(read, version);
+            PendingCommit drafting = queue.drafting();
+            if (drafting != null && drafts.isEmpty() && drafting.base != head) {
+                drafting.isOvertaken = true;
+            }
+            return head;
         }
     }
 
@@ -220,6 +225,7 @@ final class GroupCommit {
         if (pending.state == PendingCommit.State.WAITING && !paused && startDraft(pending)) {
             pending.state = PendingCommit.State.DRAFTING;
             pending.base = drafts.top();
+            pending.isOvertaken = false;
             return Step.DRAFT;
         }
         // Lead the next batch, if none is being published.

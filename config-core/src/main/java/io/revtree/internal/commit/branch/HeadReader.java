@@ -1,14 +1,15 @@
 package io.revtree.internal.commit.branch;
 
 import io.revtree.RevisionNotFoundException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.PruneRetry;
 import io.revtree.internal.commit.graph.SkipChain;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.TreeSettings;
-import java.time.Clock;
+import io.revtree.internal.util.thread.SystemCalls;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,36 +21,41 @@ final class HeadReader implements BranchListener {
     private final String name;
     private final String ref;
 
-    /** Null if nobody is to be warned of an old head, which saves each read a look at the clock. */
-    private final @Nullable Clock clock;
+    private volatile long confirmedNanos;
 
-    private volatile long checkedMillis;
+    /** The reason why the program cannot read the head in the store; null while it can. */
+    private volatile @Nullable SchemaMismatchException mismatch;
 
     HeadReader(Repository repository, String name) {
         this.repository = repository;
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
-        TreeSettings settings = repository.settings();
-        boolean warns = settings.following() == TreeSettings.Choice.UNSET
-                && repository.store().isShared();
-        this.clock = warns ? settings.clock() : null;
-        noteChecked();
     }
 
-    /** See {@link Branch#uncheckedMillis}. */
-    long uncheckedMillis() {
-        return clock == null ? 0 : clock.millis() - checkedMillis;
+    /** See {@link Branch#headAge}. */
+    Duration age() {
+        return Duration.ofNanos(SystemCalls.nanoTime() - confirmedNanos);
     }
 
-    private void noteChecked() {
-        if (clock != null) {
-            checkedMillis = clock.millis();
+    /** Notes that the store has the head that this process knows. */
+    void confirmed() {
+        confirmedNanos = SystemCalls.nanoTime();
+        if (mismatch != null) {
+            mismatch = null;
+        }
+    }
+
+    /** See {@link Branch#headToRead}. */
+    void checkFits() {
+        SchemaMismatchException known = mismatch;
+        if (known != null) {
+            throw new SchemaMismatchException(String.valueOf(known.getMessage()));
         }
     }
 
     @Override
     public void landed(BranchHead head) {
-        noteChecked();
+        confirmed();
     }
 
     @Override
@@ -77,22 +83,28 @@ final class HeadReader implements BranchListener {
 
     /** Does the same, beginning with a value that the ref had a moment ago. */
     BranchHead read(byte[] latest, @Nullable BranchHead known) {
-        return PruneRetry.read("branch '" + name + "'", latest, this::value, value -> load(value, known));
+        try {
+            BranchHead head =
+                    PruneRetry.read("branch '" + name + "'", latest, this::value, value -> load(value, known));
+            confirmed();
+            return head;
+        } catch (SchemaMismatchException e) {
+            mismatch = e;
+            throw e;
+        }
     }
 
     /** Returns whether the branch is still at a head. */
     boolean isAt(BranchHead head) {
-        return Arrays.equals(readRef(), head.value());
-    }
-
-    private byte @Nullable [] readRef() {
-        byte[] value = repository.store().readRef(ref);
-        noteChecked();
-        return value;
+        boolean isAt = Arrays.equals(repository.store().readRef(ref), head.value());
+        if (isAt) {
+            confirmed();
+        }
+        return isAt;
     }
 
     private byte[] value() {
-        byte[] value = readRef();
+        byte[] value = repository.store().readRef(ref);
         if (value == null) {
             if (SideRefs.isUsersHead(ref)) { // a side branch is often absent
                 repository.checkTree();

@@ -72,6 +72,12 @@ final class PendingCommit {
     /** Number of times that its batch lost the head to other writers. */
     int losses;
 
+    /** True if a read has shown a newer head while the draft was built. */
+    volatile boolean isOvertaken;
+
+    /** The number of drafts to which that has happened. Used by the commit's thread alone. */
+    int overtakings;
+
     /** Deadline of the user code that the thread runs while drafting; 0 when it runs none. */
     long userCodeDeadlineNanos;
 

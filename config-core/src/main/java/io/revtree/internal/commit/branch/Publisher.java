@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Publisher {
 
     private static final int TRIES_MAX = 40;
+
+    /** The time that an interrupt leaves a commit to find out whether it has landed. */
+    private static final long AFTER_INTERRUPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Repository repository;
     private final KvStore store;
@@ -97,6 +101,7 @@ final class Publisher {
         private final Map<BlobId, byte[]> blobs;
         private final Retries retries = new Retries(TRIES_MAX);
         private final long startedNanos = SystemCalls.nanoTime();
+        private long deadlineNanos;
         private int unavailable;
         private @Nullable RuntimeException lastFault;
 
@@ -105,6 +110,7 @@ final class Publisher {
 
         Batch(PendingCommit leader, List<PendingCommit> batch) {
             this.leader = leader;
+            this.deadlineNanos = leader.deadlineNanos;
             this.batch = batch;
             this.base = batch.get(0).draft().base();
             this.target = batch.get(batch.size() - 1).draft().next();
@@ -194,11 +200,12 @@ final class Publisher {
             while (mayTry()) {
                 try {
                     // A batch of refusals and empty changes writes nothing; it only needs its base to be the head.
-                    if (target == base ? headReader.isAt(base) : send()) {
+                    if (repository.until(deadlineNanos, () -> target == base ? headReader.isAt(base) : send())) {
                         return target;
                     }
                     // Not confirmed. If the head has not moved, send the same batch again.
-                    BranchHead now = headReader.read(base);
+                    noteInterrupt();
+                    BranchHead now = repository.until(deadlineNanos, () -> headReader.read(base));
                     if (!Arrays.equals(now.value(), base.value())) {
                         // The head has moved, perhaps by this batch, whose answer was lost.
                         if (doubt != null && isAmongAncestors(now)) {
@@ -212,6 +219,11 @@ final class Publisher {
                     lastFault = e;
                     if (!(e instanceof StoreUnavailableException) || ++unavailable == Drafter.UNAVAILABLE_MAX) {
                         break;
+                    }
+                    noteInterrupt();
+                    if (leader.interrupted && doubt == null) { // withdraws the leader, and lets another thread try
+                        groupCommit.deferred(batch);
+                        return null;
                     }
                 }
             }
@@ -232,14 +244,20 @@ final class Publisher {
             groupCommit.lost(batch, waits || before == 0 ? now : headReader.read(now));
         }
 
-        /**
-         * Returns whether to try again: not once the leader has waited for as long as a commit may. An interrupt of the
-         * leader takes effect when the publish is over, since it does not concern the threads that it publishes for.
-         */
+        /** Returns whether to try again: not once the leader has waited for as long as a commit may. */
         private boolean mayTry() {
-            leader.interrupted |= Thread.interrupted();
-            boolean late = retries.made() > 0 && SystemCalls.nanoTime() - leader.deadlineNanos >= 0;
+            noteInterrupt();
+            boolean late = retries.made() > 0 && SystemCalls.nanoTime() - deadlineNanos >= 0;
             return !late && retries.next();
+        }
+
+        /** Holds an interrupt of the leader back. It shortens the search for an outcome only if that concerns no other thread. */
+        private void noteInterrupt() {
+            leader.interrupted |= Thread.interrupted();
+            long soon = SystemCalls.nanoTime() + AFTER_INTERRUPT_NANOS;
+            if (leader.interrupted && doubt != null && batch.size() == 1 && soon - deadlineNanos < 0) {
+                deadlineNanos = soon;
+            }
         }
 
         /** Sends the whole batch once; returns whether the store confirmed it. */

@@ -1,5 +1,6 @@
 package io.revtree.internal.commit.branch;
 
+import io.revtree.internal.commit.repository.BoundedCalls;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.StoreUnavailableException;
 import java.util.ArrayList;
@@ -64,17 +65,22 @@ public final class SharedRead {
         this.patienceNanos = patienceNanos;
     }
 
-    /** Returns when a read that began after this call has succeeded, in this thread or another one. */
-    public void run() {
-        if (isShort || !share()) {
+    /**
+     * Returns when a read that began after this call has succeeded, in this thread or another one.
+     *
+     * @param limitNanos the longest wait for the read of another thread
+     */
+    public void run(long limitNanos) {
+        if (isShort || !share(limitNanos)) {
             readAndTime();
         }
     }
 
     /** Takes part in the next round; returns false if this thread still has to read for itself. */
-    private boolean share() {
+    private boolean share(long limitNanos) {
         Thread caller = Thread.currentThread();
-        long deadline = SystemCalls.nanoTime() + patienceNanos;
+        long began = SystemCalls.nanoTime();
+        long deadline = began + patienceNanos;
         Round round = null;
         // Wait until the read of this round may begin, or another caller has begun it.
         while (round == null || !round.hasEnded) {
@@ -105,7 +111,11 @@ public final class SharedRead {
             if (caller.isInterrupted()) {
                 return false;
             }
-            SystemCalls.parkNanos(this, SLEEP_NANOS);
+            long left = limitNanos - (SystemCalls.nanoTime() - began);
+            if (left <= 0) {
+                throw BoundedCalls.unavailable();
+            }
+            SystemCalls.parkNanos(this, Math.min(left, SLEEP_NANOS));
         }
         // An outage is shared, or each caller would wait for a second timeout. Other faults are quickly found again.
         StoreUnavailableException outage = round.outage;

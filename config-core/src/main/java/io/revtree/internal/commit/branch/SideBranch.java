@@ -1,9 +1,7 @@
 package io.revtree.internal.commit.branch;
 
 import com.google.protobuf.Message;
-import io.revtree.CorruptObjectException;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
@@ -12,6 +10,8 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.WriteTries;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectBatch;

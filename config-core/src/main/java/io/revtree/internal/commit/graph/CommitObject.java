@@ -2,10 +2,10 @@ package io.revtree.internal.commit.graph;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
-import io.revtree.CorruptObjectException;
 import io.revtree.RevisionId;
 import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.ObjectBatch;

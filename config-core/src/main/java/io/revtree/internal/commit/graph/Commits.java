@@ -1,9 +1,9 @@
 package io.revtree.internal.commit.graph;
 
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.TransactionId;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.Cached;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;

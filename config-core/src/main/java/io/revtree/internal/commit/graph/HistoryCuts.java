@@ -2,8 +2,8 @@ package io.revtree.internal.commit.graph;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
-import io.revtree.CorruptObjectException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.Envelope;

@@ -1,7 +1,7 @@
 package io.revtree.internal.commit.graph;
 
 import io.revtree.ContentionException;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.Retries;
 import java.util.Objects;
 import java.util.function.Function;

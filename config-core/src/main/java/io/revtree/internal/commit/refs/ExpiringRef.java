@@ -2,7 +2,7 @@ package io.revtree.internal.commit.refs;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.refs.RefProtos;
 import io.revtree.store.BlobId;

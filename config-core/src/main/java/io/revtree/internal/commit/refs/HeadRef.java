@@ -1,8 +1,8 @@
 package io.revtree.internal.commit.refs;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.refs.RefProtos;
 import io.revtree.store.BlobId;

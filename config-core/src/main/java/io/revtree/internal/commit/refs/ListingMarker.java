@@ -2,7 +2,7 @@ package io.revtree.internal.commit.refs;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.ContentionException;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.refs.RefProtos;

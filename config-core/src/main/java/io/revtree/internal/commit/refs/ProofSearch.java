@@ -1,8 +1,8 @@
 package io.revtree.internal.commit.refs;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.revtree.internal.commit.refs;
 
 import io.revtree.ContentionException;
-import io.revtree.InvalidNameException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Retention;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;

@@ -1,6 +1,6 @@
 package io.revtree.internal.commit.refs;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.KvStore;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.revtree.internal.commit.refs;
 
-import io.revtree.InvalidNameException;
+import io.revtree.internal.fault.InvalidNameException;
 import io.revtree.store.Refs;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package io.revtree.internal.commit.refs;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.BlobId;
 
 /** Conversion of ids to and from their form in the values of refs. */

@@ -1,6 +1,6 @@
 package io.revtree.internal.commit.refs;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.List;
 
 /**

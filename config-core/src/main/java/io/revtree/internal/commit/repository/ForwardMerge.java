@@ -6,8 +6,6 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
-import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.MergeChoice;
@@ -111,7 +109,7 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                     node(converted.get(0), path),
                     node(isOursOlder ? older : ours.tree, path),
                     node(isOursOlder ? theirs.tree : older, path),
-                    ConflictValues.of(value(bases.get(0), edit), value(ours, edit), value(theirs, edit)),
+                    Conflict.Values.of(value(bases.get(0), edit), value(ours, edit), value(theirs, edit)),
                     null);
             MergeChoice choice = decide.apply(conflict);
             if (choice == MergeChoice.LEAVE) {
@@ -180,7 +178,7 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
     }
 
     /** Returns the value of a removed field by the schema of a side; null if it is unset, may be a secret, or is within a list. */
-    private @Nullable ConflictValue value(Side side, Loss edit) {
+    private Conflict.@Nullable Value value(Side side, Loss edit) {
         TreeSchema types = repository.schemas().read(side.schema);
         LazyPath place = edit.place().typedBy(types.root());
         Node node = edit.place().in(side.tree);
@@ -193,7 +191,7 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                     .at(FieldPath.parse(edit.value().path()));
             return value.value() == null || value.holdsChildren()
                     ? null
-                    : new ConflictValue(value.path().toString(), value.pointer(), 0, value.json());
+                    : new Conflict.Value(value.path().toString(), value.pointer(), 0, value.json());
         } catch (InvalidPathException e) {
             return null;
         }

@@ -2,7 +2,6 @@ package io.revtree.internal.commit.repository;
 
 import io.revtree.Commit;
 import io.revtree.Divergence;
-import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.TransactionId;
@@ -11,6 +10,7 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.DivergenceCount;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.MergeBases;
+import io.revtree.internal.fault.NoCommonAncestorException;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.revtree.internal.commit.repository;
 
 import io.revtree.NoTreeException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.WriteTries;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.store.KvStore;
 import io.revtree.store.UnacknowledgedWriteException;
 import io.revtree.store.UnknownOutcomeException;

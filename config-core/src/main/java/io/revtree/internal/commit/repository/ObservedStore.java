@@ -1,11 +1,11 @@
 package io.revtree.internal.commit.repository;
 
 import io.revtree.ConfigObserver;
-import io.revtree.StoreOperation;
+import io.revtree.ConfigObserver.StoreOperation;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import java.time.Duration;
@@ -119,7 +119,7 @@ final class ObservedStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return timed(StoreOperation.WATCH_REFS, () -> store.watchRefs(prefix, hint));
     }
 }

@@ -1,13 +1,13 @@
 package io.revtree.internal.commit.repository;
 
 import io.revtree.ChangeKind;
-import io.revtree.Collected;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigObserver;
+import io.revtree.ConfigObserver.StoreOperation;
+import io.revtree.Maintenance.Collected;
 import io.revtree.Pruned;
 import io.revtree.RootStatistics;
-import io.revtree.StoreOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,10 @@ package io.revtree.internal.commit.repository;
 
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.schema.MigrationLog;
+import io.revtree.store.BlobId;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@linkplain MigrationLog era} of a program's types, which is that of the first branch that it opens. Types that fit two eras would
@@ -13,6 +16,7 @@ final class ProgramEra {
     private static final int UNKNOWN = -1;
 
     private final AtomicInteger era;
+    private final AtomicReference<@Nullable BlobId> schema = new AtomicReference<>();
 
     /** Creates the era of a program with a schema of its own, which has not opened a branch yet. */
     ProgramEra() {
@@ -37,8 +41,14 @@ final class ProgramEra {
         return Math.max(0, era.get());
     }
 
+    /** Returns a stored schema of this era, which has the migrations that lead to it; null for a program without a schema of its own. */
+    @Nullable
+    BlobId schema() {
+        return schema.get();
+    }
+
     /** Takes the era of the first schema that it is given, and from then on refuses any other. */
-    void require(int ofSchema) {
+    void require(BlobId linked, int ofSchema) {
         int own = era.updateAndGet(known -> known == UNKNOWN ? ofSchema : known);
         if (ofSchema != own) {
             throw new SchemaMismatchException(
@@ -49,5 +59,6 @@ final class ProgramEra {
                             : "this branch lacks a migration that has converted the values of the program's branch; merge it with"
                                     + " the shell first. If an older backup was restored, run the migration again, and restart the program");
         }
+        schema.compareAndSet(null, linked);
     }
 }

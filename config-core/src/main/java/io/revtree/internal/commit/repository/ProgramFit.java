@@ -4,12 +4,14 @@ import static io.revtree.internal.proto.evolution.CombinedSchemas.withAnyTypesOf
 import static io.revtree.internal.proto.evolution.CombinedSchemas.withOptionsOf;
 import static io.revtree.internal.proto.evolution.CombinedSchemas.withSecretHoldersOf;
 
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.evolution.SchemaUnion;
 import io.revtree.internal.proto.evolution.SecretComparison;
+import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.store.BlobId;
@@ -34,7 +36,9 @@ public final class ProgramFit {
     private volatile @Nullable LackedFields unknown;
     private volatile @Nullable LackedFields dropped;
     private volatile @Nullable LackedFields renumbered;
+    private volatile @Nullable LackedFields unsealed;
     private volatile @Nullable Boolean joinsFields;
+    private volatile @Nullable Boolean hasFurtherRules;
 
     ProgramFit(Schemas schemas, ProgramEra era, SchemaWarnings warnings, BlobId linked) {
         this.schemas = schemas;
@@ -47,7 +51,9 @@ public final class ProgramFit {
             unknown = LackedFields.NONE;
             dropped = LackedFields.NONE;
             renumbered = LackedFields.NONE;
+            unsealed = LackedFields.NONE;
             joinsFields = false;
+            hasFurtherRules = false;
         }
     }
 
@@ -95,6 +101,46 @@ public final class ProgramFit {
         return known;
     }
 
+    /** Returns the fields that the program marks as secrets, and that the linked schema has without the mark. */
+    public LackedFields unsealed() {
+        LackedFields known = unsealed;
+        if (known == null) {
+            known = program.hasSecrets()
+                    ? LackedFields.named(
+                            program,
+                            SecretComparison.changes(schemas.read(linked), program)
+                                    .marked())
+                    : LackedFields.NONE;
+            unsealed = known;
+        }
+        return known;
+    }
+
+    /** Returns whether the program has switched on rules that the linked schema does not enforce. */
+    boolean hasFurtherRules() {
+        Boolean known = hasFurtherRules;
+        if (known == null) {
+            known = program.hasRules()
+                    && !furtherRules(program, schemas.read(linked)).isEmpty();
+            hasFurtherRules = known;
+        }
+        return known;
+    }
+
+    /** Returns the full names of the fields and messages on which a program has other rules than a stored schema enforces. */
+    static List<String> furtherRules(TreeSchema program, TreeSchema stored) {
+        OwnerOptions enforced = stored.hasRules() ? stored.options.canonical(stored.types) : OwnerOptions.NONE;
+        return program.options
+                .canonical(program.types)
+                .rules()
+                .carried(program.types, stored.types)
+                .differingFrom(enforced)
+                .places(stored.types)
+                .map(GenericDescriptor::getFullName)
+                .distinct()
+                .toList();
+    }
+
     /** Returns whether the program puts fields of the linked schema into one oneof. */
     public boolean joinsFields() {
         Boolean known = joinsFields;
@@ -139,7 +185,7 @@ public final class ProgramFit {
     private BlobId combine() {
         TreeSchema theirs = schemas.read(linked);
         if (schemas.isOwn()) {
-            era.require(schemas.eraOf(linked));
+            era.require(linked, schemas.eraOf(linked));
         }
         OutdatedTypes.check(program, theirs);
         // An older program never brings a removed field back.

@@ -112,6 +112,12 @@ public final class ProgramSchema {
         return era.get();
     }
 
+    /** See {@link ProgramEra#schema}. */
+    @Nullable
+    BlobId ofOwnEra() {
+        return era.schema();
+    }
+
     /** Returns the schema by which the program reads a commit that links {@code linked}. */
     BlobId readable(BlobId linked) {
         return schemas.isOwn() ? combinedWith(linked) : linked;
@@ -123,7 +129,7 @@ public final class ProgramSchema {
             return comparedWith(linked).combined();
         }
         if (schemas.isOwn() && !era.isFirst()) {
-            era.require(schemas.eraOf(linked));
+            era.require(linked, schemas.eraOf(linked));
         }
         return linked;
     }

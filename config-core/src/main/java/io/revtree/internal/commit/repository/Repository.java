@@ -1,8 +1,7 @@
 package io.revtree.internal.commit.repository;
 
 import io.revtree.ConfigChange;
-import io.revtree.CorruptObjectException;
-import io.revtree.DeletedBranch;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
@@ -11,6 +10,7 @@ import io.revtree.internal.check.gate.Checks;
 import io.revtree.internal.check.gate.Gate;
 import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.check.hooks.TimeLimit;
+import io.revtree.internal.check.rules.TreeRules;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.check.secrets.EditSealer;
 import io.revtree.internal.check.secrets.InheritedSecrets;
@@ -28,6 +28,7 @@ import io.revtree.internal.commit.refs.RefLifecycle;
 import io.revtree.internal.commit.refs.RevisionParser;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.merge.MergeSettings;
@@ -37,6 +38,7 @@ import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreLimits;
@@ -75,6 +77,7 @@ public final class Repository {
     private final SecretsBySchema secrets;
     private final StoreMeta meta;
     private final byte @Nullable [] openedHead;
+    private volatile @Nullable TreeRules programRules;
     private volatile int formatVersion;
     private volatile boolean closed;
     private final List<Runnable> closing = new CopyOnWriteArrayList<>();
@@ -108,13 +111,14 @@ public final class Repository {
                         meta.rules(),
                         settings.indexBytesMax(),
                         isOwnSchema ? programSchema::beyondProgram : null)
-                .inEra(programSchema::era);
+                .inEra(programSchema::era)
+                .knowing(schemas::knownTypes);
         this.contexts = new TreeContexts(schemas, context);
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
         this.conversions = new Conversions(schemas, commits);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
-        this.checks = settings.allChecks(new RulesBySchema(schemas::read, contexts::forRules));
+        this.checks = settings.allChecks(new RulesBySchema(schemas::read, contexts::forRules, this::rulesOfProgram));
         this.secrets = new SecretsBySchema(schemas::read, contexts::forRules, checks.rules());
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
@@ -173,7 +177,7 @@ public final class Repository {
     /**
      * Checks that the format version allows a schema that a head links.
      *
-     * @throws io.revtree.UnreadableTreeException if the version was set back
+     * @throws io.revtree.internal.fault.UnreadableTreeException if the version was set back
      */
     public void checkFormatForStored(BlobId schema) {
         if (needsUpgrade(schema)) {
@@ -350,9 +354,10 @@ public final class Repository {
      *
      * @throws RevisionNotFoundException if there is none
      */
-    public CommitObject find(String revision) {
-        CommitObject commit = new RevisionParser(store, commits).find(revision);
-        refs.noteOrigin(commit, revision);
+    public CommitObject find(CharSequence revision) {
+        String name = revision.toString();
+        CommitObject commit = new RevisionParser(store, commits).find(name);
+        refs.noteOrigin(commit, name);
         return commit;
     }
 
@@ -397,6 +402,19 @@ public final class Repository {
     /** Returns the checks of all branches. */
     public Checks checks() {
         return checks;
+    }
+
+    /** Returns the program's rules if a schema lacks some of them; otherwise null. Of two threads that compile them, one wins. */
+    private @Nullable TreeRules rulesOfProgram(BlobId linked) {
+        if (!programSchema.fitTo(linked).hasFurtherRules()) {
+            return null;
+        }
+        TreeRules known = programRules;
+        if (known == null) {
+            known = new TreeRules(schemas.program(), context);
+            programRules = known;
+        }
+        return known;
     }
 
     /**
@@ -493,6 +511,16 @@ public final class Repository {
     /** Checks that the store still holds this tree, and throws StoreUnavailableException if not. */
     public void checkTree() {
         store.checkTree();
+    }
+
+    /** Returns the time of {@link SystemCalls#nanoTime} by which a commit that begins now is to end. */
+    public long commitDeadline() {
+        return SystemCalls.nanoTime() + settings.commitTimeout().toNanos();
+    }
+
+    /** Runs a part of a commit, whose calls of the store are {@linkplain BoundedCalls bounded} by a deadline. */
+    public <R extends @Nullable Object> R until(long deadlineNanos, Supplier<R> work) {
+        return store.calls().<R>until(deadlineNanos, work);
     }
 
     /** Returns the ref with the cuts of history. */

@@ -62,6 +62,16 @@ public final class RestoreEdit {
         return tree -> HiddenChildren.refuse(tree, tree.shared().restore(path, then, between), source.context());
     }
 
+    /** Limits such an edit to the own fields, unless it brings the node back or removes it. */
+    public static UnaryOperator<Tree> ofOwnFields(ConfigPath path, UnaryOperator<Tree> whole) {
+        return tree -> {
+            Tree restored = whole.apply(tree.shared());
+            return tree.exists(path) && restored.exists(path)
+                    ? tree.update(path, restored.read(path, 0), false)
+                    : restored;
+        };
+    }
+
     /** Returns the converted states of a container after a commit, oldest first; none if it is not in the log of the newest. */
     private static List<Tree> statesSince(
             Repository repository, ConfigPath list, CommitObject from, CommitObject newest, Tree typed) {

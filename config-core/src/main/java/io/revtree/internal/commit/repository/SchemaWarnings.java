@@ -1,6 +1,5 @@
 package io.revtree.internal.commit.repository;
 
-import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigException;
 import io.revtree.SchemaChange;
@@ -9,7 +8,6 @@ import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MovedNames;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SecretComparison;
-import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -38,7 +36,7 @@ public final class SchemaWarnings {
                 program.hasSecrets() ? SecretComparison.changes(next, program).marked() : List.of();
         if (!plain.isEmpty() && !hasWarnedOfSecrets.getAndSet(true)) {
             LOG.warn(
-                    "The program marks fields as secrets that the tree stores in plain text. To seal them, call"
+                    "The program marks fields as secrets that the tree stores in plain text, so it cannot set them. To seal them, call"
                             + " upgradeSchema, or run: revtree schema --secret {}{}",
                     String.join(" --secret ", plain),
                     next.sealingKey() == null ? " --seal-with FILE (revtree keygen FILE makes a key)" : "");
@@ -51,22 +49,10 @@ public final class SchemaWarnings {
             LOG.warn(
                     "The program declares layers, but nodes of the tree inherit nothing. Call upgradeSchema, or run: revtree schema --schema FILE");
         }
-        if (!program.hasRules() && !next.hasRules()) {
-            return;
-        }
-        OwnerOptions enforced = next.hasRules() ? next.options.canonical(next.types) : OwnerOptions.NONE;
-        List<String> idle = program.options
-                .canonical(program.types)
-                .rules()
-                .carried(program.types, next.types)
-                .differingFrom(enforced)
-                .places(next.types)
-                .map(GenericDescriptor::getFullName)
-                .distinct()
-                .toList();
+        List<String> idle = program.hasRules() || next.hasRules() ? ProgramFit.furtherRules(program, next) : List.of();
         if (!idle.isEmpty()) {
             LOG.warn(
-                    "The tree does not enforce the program's rules on {}. To replace the stored rules by them, call upgradeSchema, or run:"
+                    "The tree does not enforce the program's rules on {} for other writers. To replace the stored rules by them, call upgradeSchema, or run:"
                             + " revtree schema --schema FILE",
                     SchemaProblems.firstOf(idle));
         }

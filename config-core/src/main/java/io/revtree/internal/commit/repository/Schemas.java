@@ -2,7 +2,9 @@ package io.revtree.internal.commit.repository;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.MigrationLog;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectBatch;
@@ -14,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +100,19 @@ public final class Schemas {
             }
             return schema;
         });
+    }
+
+    /** Returns the types of the root in the program's schema, in a linked one, and in all that this process has read. The stream is lazy. */
+    Stream<NodeType> knownTypes(@Nullable BlobId linked) {
+        return Stream.of(Stream.of(programId()), Stream.ofNullable(linked), List.copyOf(logs.keySet()).stream())
+                .flatMap(ids -> ids)
+                .flatMap(id -> {
+                    try {
+                        return Stream.of(read(id).root());
+                    } catch (CorruptObjectException collected) {
+                        return Stream.empty();
+                    }
+                });
     }
 
     private StoredObject object(BlobId schema) {

@@ -1,9 +1,9 @@
 package io.revtree.internal.commit.repository;
 
+import io.revtree.ConfigException;
 import io.revtree.ContentionException;
-import io.revtree.CopyProgress;
-import io.revtree.CorruptObjectException;
-import io.revtree.TreeExistsException;
+import io.revtree.FaultKind;
+import io.revtree.Maintenance.CopyProgress;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
@@ -16,6 +16,7 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.refs.UnconfirmedTags;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.util.thread.Retries;
@@ -246,13 +247,15 @@ public final class TreeCopier {
         byte[] held = to.readRef(ref);
         checkNoTree(); // after the read, because a tree has its meta before any other ref
         if (!Arrays.equals(held, value) && !(held == null ? names.create(ref, value) : names.move(ref, held, value))) {
-            throw new TreeExistsException("another program writes to the store to copy to; copy to an empty one");
+            throw new ConfigException(
+                    FaultKind.EXISTS, null, "another program writes to the store to copy to; copy to an empty one");
         }
     }
 
     private void checkNoTree() {
         if (to.readRef(StoreMeta.REF) != null) {
-            throw new TreeExistsException("the store to copy to holds a tree already; copy to an empty one");
+            throw new ConfigException(
+                    FaultKind.EXISTS, null, "the store to copy to holds a tree already; copy to an empty one");
         }
     }
 
@@ -280,7 +283,9 @@ public final class TreeCopier {
             strays = ids.limit(BATCH_BLOBS_MAX + 1).toList();
         }
         if (!strays.isEmpty() && !deleteShared(strays)) {
-            throw new TreeExistsException(
+            throw new ConfigException(
+                    FaultKind.EXISTS,
+                    null,
                     "the store to copy to is not empty, and does not hold an unfinished copy; use an empty one");
         }
     }

@@ -1,10 +1,11 @@
 package io.revtree.internal.commit.repository;
 
 import com.google.protobuf.Message;
+import io.revtree.ConfigException;
 import io.revtree.ContentionException;
+import io.revtree.FaultKind;
 import io.revtree.NoTreeException;
 import io.revtree.TransactionId;
-import io.revtree.TreeExistsException;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.RulesBySchema;
@@ -81,12 +82,14 @@ public final class TreeOpener {
     /**
      * Creates a tree.
      *
-     * @throws TreeExistsException if the store holds a tree already
+     * @throws ConfigException if the store holds a tree already
      */
     public Repository create(TreeSchema schema, Message initial) {
         StoreMeta meta = store.readRef(StoreMeta.REF) == null ? tryCreate(schema, initial) : null;
         if (meta == null) {
-            throw new TreeExistsException(
+            throw new ConfigException(
+                    FaultKind.EXISTS,
+                    null,
                     "the store holds a tree already; use that tree, or create the new one in another store or"
                             + " under another prefix");
         }
@@ -130,7 +133,7 @@ public final class TreeOpener {
             }
             head = head(); // another process may have created the branch meanwhile
         }
-        TreeStore guarded = new TreeStore(store, meta.storeId(), settings.branch());
+        TreeStore guarded = new TreeStore(store, meta.storeId(), settings);
         if (schema == null) {
             StoredObject object = storedSchema(meta, head);
             return new Repository(guarded, settings, meta, reader, Schemas.decode(object), object, false, head);
@@ -180,7 +183,8 @@ public final class TreeOpener {
     /** Performs step 1 of creating a tree; returns null if another process was first. */
     private @Nullable StoreMeta tryCreate(TreeSchema schema, Message initial) {
         if (store.readRef(TreeCopier.REF) != null) {
-            throw new TreeExistsException("the store holds part of a tree, from an unfinished copy; copy again");
+            throw new ConfigException(
+                    FaultKind.EXISTS, null, "the store holds part of a tree, from an unfinished copy; copy again");
         }
         ObjectBatch batch = new ObjectBatch(settings.compress());
         StoredObject schemaObject = Schemas.encode(schema);
@@ -216,7 +220,7 @@ public final class TreeOpener {
             TreeSchema schema, BlobId schemaId, Message initial, TransactionId transaction, ObjectBatch batch) {
         ChunkRules rules = settings.rules();
         TreeContext context = new TreeContext(schema.root(), reader, rules);
-        RulesBySchema treeRules = new RulesBySchema(id -> schema, id -> context);
+        RulesBySchema treeRules = new RulesBySchema(id -> schema, id -> context, id -> null);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
         Tree given = Tree.of(context, initial).hash();
         Tree empty = given.emptied();

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param clock the source of commit times
  * @param commitTimeout how long a commit may wait for others before it is withdrawn
  * @param hookTimeout how long a hook or a check may take
- * @param pollInterval the time between two reads of a watched branch
+ * @param pollInterval the time between two reads of a followed branch
  * @param following whether open branches are followed even if nobody watches them
  * @param serializable whether transactions on the newest state are serializable
- * @param executor runs the calls of listeners; null for threads of the root
+ * @param executor runs the calls of listeners; null for virtual threads
  * @param observer the observers of the root
  * @param checks the checks of every commit, in order
  * @param keyring the private keys of the secrets; null for none
@@ -44,26 +44,14 @@ public record TreeSettings(
         Duration commitTimeout,
         Duration hookTimeout,
         Duration pollInterval,
-        Choice following,
-        Choice serializable,
+        boolean following,
+        boolean serializable,
         @Nullable Executor executor,
         ObserverList observer,
         List<Check> checks,
         @Nullable Keyring keyring,
         ChunkRules rules,
         boolean compress) {
-
-    /** A switch that is off by default. A root that has not chosen warns when the default does harm. */
-    public enum Choice {
-        UNSET,
-        ON,
-        OFF;
-
-        /** Returns the choice that a program has made. */
-        public static Choice of(boolean isOn) {
-            return isOn ? ON : OFF;
-        }
-    }
 
     /** Default branch. */
     public static final String BRANCH = "main";
@@ -98,7 +86,7 @@ public record TreeSettings(
         Builder side = new Builder();
         side.author = SIDE_AUTHOR;
         side.cacheBytesMax = 0;
-        side.following = Choice.OFF;
+        side.following = false;
         side.clock = clock;
         side.commitTimeout = commitTimeout;
         return side.build();
@@ -109,7 +97,7 @@ public record TreeSettings(
         Builder migration = new Builder();
         migration.author = author;
         migration.branch = branch;
-        migration.following = Choice.OFF;
+        migration.following = false;
         migration.cacheBytesMax = cacheBytesMax;
         migration.clock = clock;
         migration.commitTimeout = commitTimeout;
@@ -130,8 +118,8 @@ public record TreeSettings(
         public Duration commitTimeout = Duration.ofMinutes(1);
         public Duration hookTimeout = Duration.ofSeconds(10);
         public Duration pollInterval = Duration.ofMillis(500);
-        public Choice following = Choice.UNSET;
-        public Choice serializable = Choice.UNSET;
+        public boolean following = true;
+        public boolean serializable = true;
         public @Nullable Executor executor;
         public ObserverList observer = ObserverList.EMPTY;
         public final List<Check> checks = new ArrayList<>();

@@ -7,7 +7,7 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +33,19 @@ public final class TreeStore implements KvStore {
     private final KvStore store;
     private final String storeId;
     private final String ownHead;
+    private final BoundedCalls calls;
     private volatile boolean isMissing;
     private volatile @Nullable String writeProblem;
 
-    TreeStore(KvStore store, String storeId, String branch) {
+    TreeStore(KvStore store, String storeId, TreeSettings settings) {
         this.store = store;
         this.storeId = storeId;
-        this.ownHead = HeadRef.PREFIX + branch;
+        this.ownHead = HeadRef.PREFIX + settings.branch();
+        this.calls = new BoundedCalls(store.isShared(), settings.commitTimeout());
+    }
+
+    BoundedCalls calls() {
+        return calls;
     }
 
     /** Returns why this process's last write of a ref failed; null if it did not. A full store cannot record that itself. */
@@ -52,7 +59,7 @@ public final class TreeStore implements KvStore {
      * @throws StoreUnavailableException if it holds none, or another one
      */
     public void checkTree() {
-        byte[] meta = store.readRef(StoreMeta.REF);
+        byte[] meta = calls.<byte @Nullable []>call(false, () -> store.readRef(StoreMeta.REF));
         boolean isOwn = meta != null && StoreMeta.parse(meta).storeId().equals(storeId);
         isMissing = !isOwn;
         if (!isOwn) {
@@ -74,9 +81,15 @@ public final class TreeStore implements KvStore {
         return checked(false);
     }
 
+    /** Makes a call that moves no ref. */
+    private <R extends @Nullable Object> R call(Function<KvStore, R> call) {
+        KvStore checked = checked();
+        return calls.<R>call(false, () -> call.apply(checked));
+    }
+
     @Override
     public byte @Nullable [] readRef(String name) {
-        byte[] value = checked().readRef(name);
+        byte[] value = this.<byte @Nullable []>call(from -> from.readRef(name));
         if (value == null && name.equals(ownHead)) {
             checkTree();
         }
@@ -85,7 +98,7 @@ public final class TreeStore implements KvStore {
 
     @Override
     public Map<String, byte[]> listRefs(String prefix) {
-        Map<String, byte[]> refs = checked().listRefs(prefix);
+        Map<String, byte[]> refs = call(from -> from.listRefs(prefix));
         if (refs.isEmpty() && ownHead.startsWith(prefix)) {
             checkTree();
         }
@@ -104,7 +117,8 @@ public final class TreeStore implements KvStore {
 
     private boolean write(String ref, byte @Nullable [] expected, Predicate<KvStore> move) {
         try {
-            boolean hasMoved = move.test(checked(expected == null && isLasting(ref)));
+            KvStore to = checked(expected == null && isLasting(ref));
+            boolean hasMoved = calls.call(true, () -> move.test(to));
             writeProblem = null;
             return hasMoved;
         } catch (StoreException e) {
@@ -122,12 +136,15 @@ public final class TreeStore implements KvStore {
 
     @Override
     public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
-        return checked().readBlobs(ids);
+        return call(from -> from.readBlobs(ids));
     }
 
     @Override
     public void writeBlobs(Map<BlobId, byte[]> blobs) {
-        checked().writeBlobs(blobs);
+        boolean _ = call(to -> {
+            to.writeBlobs(blobs);
+            return true;
+        });
     }
 
     @Override
@@ -142,7 +159,7 @@ public final class TreeStore implements KvStore {
 
     @Override
     public List<BlobId> listBlobs(String prefix, int limit) {
-        return checked().listBlobs(prefix, limit);
+        return call(from -> from.listBlobs(prefix, limit));
     }
 
     @Override
@@ -151,7 +168,7 @@ public final class TreeStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return store.watchRefs(prefix, hint);
     }
 

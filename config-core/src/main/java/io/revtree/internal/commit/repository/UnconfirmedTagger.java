@@ -1,12 +1,12 @@
 package io.revtree.internal.commit.repository;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.HistoryCutsSource;
 import io.revtree.internal.commit.refs.HistoryCutsRef;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.UnconfirmedTags;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;

@@ -11,7 +11,6 @@ import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.NodeChange;
-import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Projection;
@@ -57,10 +56,6 @@ public final class TransactionConditions {
         this.repository = repository;
         this.worktree = worktree;
         this.sealing = sealing;
-    }
-
-    ReadSet reads() {
-        return worktree.reads();
     }
 
     /** Adds required content. */

@@ -13,7 +13,6 @@ import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The merge of a transaction with the commits that others have made meanwhile, together with all checks that a merge alone would miss.
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param began the tree of that commit
  * @param made the tree with the edits
  * @param visible the nodes that the transaction can read; changes of others do not outdate it
- * @param lostUpdates null if equal changes count as one
+ * @param refusesEqualChanges false if equal changes of both sides count as one
  */
 public record TransactionMerge(
         CommitObject base,
@@ -32,7 +31,7 @@ public record TransactionMerge(
         SecretMerge merger,
         TransactionConditions conditions,
         TransactionMoves moves,
-        @Nullable LostUpdateCheck lostUpdates) {
+        boolean refusesEqualChanges) {
 
     /**
      * The merged tree, and the reasons against it.
@@ -55,18 +54,13 @@ public record TransactionMerge(
         if (!conflicts.isEmpty()) {
             return refused(merged.tree(), conflicts, false);
         }
-        Tree others = lostUpdates == null ? now : lostUpdates.ofOthers(now, merger);
-        conflicts = outdatedReads(head, others);
-        if (conflicts.isEmpty() && lostUpdates != null) {
-            Merged withOthers = others == now ? merged : merger.of(began, others, made);
-            ConfigPath equal = LostUpdateCheck.equalChange(began, others, made, withOthers, merger);
+        conflicts = outdatedReads(head, now);
+        if (conflicts.isEmpty() && refusesEqualChanges) {
+            ConfigPath equal = LostUpdateCheck.equalChange(began, now, made, merged, merger);
             conflicts = equal == null ? conflicts : List.of(new Conflict(equal.toString(), "", null, null, null));
         }
         if (!conflicts.isEmpty()) {
             return refused(merged.tree(), conflicts, true);
-        }
-        if (lostUpdates != null && lostUpdates.warning() != null) {
-            lostUpdates.warning().merging(conditions.reads(), seen(began), seen(others));
         }
         Tree next = merged.tree().hash();
         conflicts = moves.conflicts(began, stored, next);

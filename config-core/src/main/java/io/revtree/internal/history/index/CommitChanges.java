@@ -1,11 +1,11 @@
 package io.revtree.internal.history.index;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.MergedCommits;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;

@@ -1,7 +1,6 @@
 package io.revtree.internal.history.index;
 
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
 import io.revtree.index.IndexProtos;
 import io.revtree.internal.commit.branch.CommitFollower;
 import io.revtree.internal.commit.branch.Draft;
@@ -11,6 +10,7 @@ import io.revtree.internal.commit.graph.Shortcuts;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;

@@ -1,9 +1,9 @@
 package io.revtree.internal.history.index;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.store.BlobId;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 package io.revtree.internal.history.index;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.HistoryCuts;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of the side branch, as a map of spans. Its methods throw {@link io.revtree.CorruptObjectException} if it is damaged.
+ * One state of the side branch, as a map of spans. Its methods throw {@link io.revtree.internal.fault.CorruptObjectException} if it is damaged.
  *
  * @param tree the hashed tree; null if the branch does not exist
  */

@@ -1,8 +1,8 @@
 package io.revtree.internal.history.index;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.path.Tree;

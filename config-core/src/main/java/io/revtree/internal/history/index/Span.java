@@ -2,8 +2,8 @@ package io.revtree.internal.history.index;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.revtree.CorruptObjectException;
 import io.revtree.index.IndexProtos;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.store.BlobId;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.revtree.internal.history.log;
 
 import io.revtree.Commit;
 import io.revtree.ConfigPath;
+import io.revtree.ConfigSnapshot.LeafOrigin;
 import io.revtree.FieldPath;
-import io.revtree.LeafOrigin;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;

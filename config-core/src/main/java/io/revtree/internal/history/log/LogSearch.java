@@ -13,6 +13,7 @@ import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.tree.inherit.EffectiveNode;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.pattern.PathPattern;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class LogSearch {
     private final Commits commits;
     private final LogQuery query;
     private final @Nullable ConfigPath path;
+    private final @Nullable PathPattern pattern;
     private final CommitObject newest;
     private final Tree tree;
     private final VisibleCommits shown;
@@ -45,7 +47,8 @@ public final class LogSearch {
     /**
      * Creates a search in the log of a commit.
      *
-     * @param path the path of the query, from the root
+     * @param pattern the nodes of which a commit must have changed one; null for any change below the path
+     * @param path the path of the query, from the root; with a pattern, the part of it that the index can look up
      * @param tree the tree of that commit, whose schema the path follows
      * @throws NodeNotFoundException if the schema does not know the path
      */
@@ -53,6 +56,7 @@ public final class LogSearch {
             Repository repository,
             HistoryIndex index,
             LogQuery query,
+            @Nullable PathPattern pattern,
             @Nullable ConfigPath path,
             CommitObject newest,
             Tree tree,
@@ -60,6 +64,7 @@ public final class LogSearch {
         if (path != null) {
             tree.check(path);
         }
+        this.pattern = pattern;
         this.repository = repository;
         this.index = index;
         this.commits = repository.commits();
@@ -91,6 +96,9 @@ public final class LogSearch {
 
     /** Returns the first selected commits. */
     public LogPage page(int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("a page holds at least 1 commit, not " + limit);
+        }
         CommitObject first = first();
         if (first == null) {
             return new LogPage(List.of(), null);
@@ -124,7 +132,7 @@ public final class LogSearch {
         boolean isEveryCommitSelected = path == null && query.authors().isEmpty() && query.message() == null;
         long last = first.sequence() - Math.max(LogPage.SEARCHED_MAX, limit);
         // Clients that ask for a path alone rely on full pages.
-        boolean isFull = isEveryCommitSelected || query.withPath(null).equals(LogQuery.ALL);
+        boolean isFull = isEveryCommitSelected || query.withPath((String) null).equals(LogQuery.ALL);
         if (last < 0 || (isFull && effective == null)) {
             return null;
         }
@@ -161,9 +169,11 @@ public final class LogSearch {
     }
 
     private Stream<CommitObject> candidates(CommitObject first, long oldestMicros) {
-        return path == null || effective != null
-                ? commits.firstParents(first)
-                : new PathLog(repository, index, path, shown.visible()).of(first, tree, oldestMicros);
+        if (path == null || effective != null) {
+            return commits.firstParents(first);
+        }
+        PathLog log = new PathLog(repository, index, path, shown.visible());
+        return pattern == null ? log.of(first, tree, oldestMicros) : log.matching(pattern, first, tree, oldestMicros);
     }
 
     private Predicate<Commit> byMessage() {

@@ -1,6 +1,7 @@
 package io.revtree.internal.history.log;
 
 import io.revtree.ConfigPath;
+import io.revtree.NodeNotFoundException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
@@ -8,11 +9,13 @@ import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.IndexReader;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
+import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,6 +71,40 @@ public final class PathLog {
     private boolean differsVisibly(Tree after, @Nullable Tree before) {
         return ChangeSearch.differs(
                 Projection.of(before == null ? after.emptied() : before, visible), Projection.of(after, visible), path);
+    }
+
+    /** Returns those of the commits that changed a node of a pattern, which begins with the path. */
+    Stream<CommitObject> matching(PathPattern pattern, CommitObject newest, Tree tree, long since) {
+        boolean isOneNode =
+                pattern.segments().size() == path.segments().size() && !tree.isContainer(path) && !tree.isInList(path);
+        Candidates candidates =
+                new Candidates(repository, index, newest, ChangedPathHashes.affecting(tree, path, !isOneNode));
+        TrackedRead nodes = new TrackedRead.Matches(pattern.toString());
+        return Commits.stream(new PathChanges(
+                repository,
+                candidates,
+                tree,
+                since,
+                (after, before) -> nodes.difference(
+                                Projection.of(before == null ? after.emptied() : before, visible),
+                                Projection.of(after, visible))
+                        != null));
+    }
+
+    /** Returns the longest path of a tree's schema at which all nodes of a pattern lie. A container without keys changes as a whole. */
+    public static ConfigPath above(PathPattern pattern, Tree tree) {
+        ConfigPath path = ConfigPath.ROOT;
+        try {
+            for (String segment : pattern.segments()) {
+                if (segment.startsWith(PathPattern.ONE) || tree.isInList(path.with(segment))) {
+                    break;
+                }
+                path = path.with(segment);
+            }
+        } catch (NodeNotFoundException e) {
+            // only another schema has the rest
+        }
+        return path;
     }
 
     /** Returns those of the commits that created or removed the node, or changed its own fields. */

@@ -1,7 +1,6 @@
 package io.revtree.internal.history.watch;
 
 import io.revtree.CommitId;
-import io.revtree.NodeNotFoundException;
 import io.revtree.Registration;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
@@ -10,33 +9,20 @@ import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Listeners on the branches of one opened root. Without a listener there is no thread, and the store is not read.
- * Thread-safe.
+ * Listeners on the branches of one opened root, and the {@link BranchFollower} of the branches that have none. Thread-safe.
  */
 public final class BranchWatchers {
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.watch.BranchWatchers");
-
-    private static final int THREADS_MAX = 16;
-    private static final long IDLE_SECONDS = 5;
-
-    /** Number of watched branches from which their polls share a listing. */
-    private static final int MANY_BRANCHES = 32;
+    private static final ThreadFactory LISTENER_THREADS =
+            Thread.ofVirtual().name("revtree-listener").factory();
 
     /** Feed of a branch, and how many listeners use it. */
     private static final class WatchedBranch {
@@ -52,8 +38,7 @@ public final class BranchWatchers {
     private final WatchReports reports;
     private final HeadListing heads;
     private final Map<Branch, WatchedBranch> branches = new LinkedHashMap<>();
-    private final Map<String, Registration> followed = new HashMap<>();
-    private @Nullable ThreadPoolExecutor pool;
+    private @Nullable BranchFollower follower;
     private boolean closed;
 
     public BranchWatchers(Repository repository) {
@@ -67,7 +52,7 @@ public final class BranchWatchers {
      *
      * @throws IllegalStateException if the root is closed
      */
-    public Registration fromNow(Branch branch, PathPattern pattern, Consumer<FeedEvent> listener) {
+    public Registration fromNow(Branch branch, PathPattern pattern, FeedListener listener) {
         return add(branch, pattern, null, false, listener);
     }
 
@@ -76,7 +61,7 @@ public final class BranchWatchers {
      *
      * @throws IllegalStateException if the root is closed
      */
-    public Registration fromState(Branch branch, PathPattern pattern, Consumer<FeedEvent> listener) {
+    public Registration fromState(Branch branch, PathPattern pattern, FeedListener listener) {
         return add(branch, pattern, null, true, listener);
     }
 
@@ -86,7 +71,7 @@ public final class BranchWatchers {
      *
      * @throws IllegalStateException if the root is closed
      */
-    public Registration after(Branch branch, PathPattern pattern, CommitId commit, Consumer<FeedEvent> listener) {
+    public Registration after(Branch branch, PathPattern pattern, CommitId commit, FeedListener listener) {
         return add(branch, pattern, commit.blob(), false, listener);
     }
 
@@ -96,22 +81,29 @@ public final class BranchWatchers {
      * @throws IllegalStateException if the root is closed
      */
     public synchronized void follow(Branch branch) {
-        followed.computeIfAbsent(branch.name(), name -> fromNow(branch, PathPattern.parse("/"), event -> {}));
+        checkOpen();
+        if (follower == null) {
+            follower = new BranchFollower(repository, heads, reports, this::isWatched, branch);
+        } else {
+            follower.add(branch);
+        }
+    }
+
+    private void checkOpen() {
+        if (closed) {
+            throw new IllegalStateException("the root is closed; open another one");
+        }
     }
 
     /** Returns whether a listener keeps the state of a branch up to date. */
-    public synchronized boolean isWatched(Branch branch) {
+    private synchronized boolean isWatched(Branch branch) {
         return branches.containsKey(branch);
     }
 
     /** Ends {@link #follow}. Does nothing if the branch is not followed; listeners stay. */
-    public void unfollow(String branch) {
-        Registration following;
-        synchronized (this) {
-            following = followed.remove(branch);
-        }
-        if (following != null) {
-            following.close();
+    public synchronized void unfollow(String branch) {
+        if (follower != null) {
+            follower.remove(branch);
         }
     }
 
@@ -129,18 +121,11 @@ public final class BranchWatchers {
     }
 
     private synchronized Registration add(
-            Branch branch,
-            PathPattern pattern,
-            @Nullable BlobId after,
-            boolean withState,
-            Consumer<FeedEvent> listener) {
-        if (closed) {
-            throw new IllegalStateException("the root is closed; open another one");
-        }
+            Branch branch, PathPattern pattern, @Nullable BlobId after, boolean withState, FeedListener listener) {
+        checkOpen();
         WatchedBranch shared = branches.get(branch);
         long generation = shared == null ? 0 : shared.feed.generation();
         BranchHead head = branch.head();
-        warnIfUnmatchable(pattern, head);
         if (shared == null) {
             shared = new WatchedBranch(new BranchFeed(this, repository, branch, head, reports));
             branches.put(branch, shared);
@@ -152,16 +137,6 @@ public final class BranchWatchers {
                 shared.feed, pattern, FeedPosition.of(head.commit()), generation, after, state, listener);
         shared.feed.add(registration);
         return registration;
-    }
-
-    /** Such a pattern is probably mistyped. It is accepted, since a later schema may have nodes that match. */
-    private static void warnIfUnmatchable(PathPattern pattern, BranchHead head) {
-        try {
-            head.tree().check(pattern);
-        } catch (NodeNotFoundException e) {
-            LOG.warn(
-                    "a listener gets no changes, because nothing in the schema matches its pattern {}", e.getMessage());
-        }
     }
 
     /** Counts out a closed listener, once. The feed ends with its last listener. */
@@ -186,7 +161,7 @@ public final class BranchWatchers {
     /** Returns whether a poll of a branch can be left out, because many are watched and a listing shows no change. */
     boolean isUnchanged(Branch branch) {
         synchronized (this) {
-            if (branches.size() < MANY_BRANCHES) {
+            if (branches.size() < HeadListing.MANY_BRANCHES) {
                 return false;
             }
         }
@@ -208,27 +183,11 @@ public final class BranchWatchers {
 
     void execute(Runnable delivery) {
         Executor configured = repository.settings().executor();
-        Executor executor = configured == null ? pool() : configured;
-        executor.execute(delivery);
-    }
-
-    private synchronized Executor pool() {
-        ThreadPoolExecutor current = pool;
-        if (current == null) {
-            AtomicInteger number = new AtomicInteger();
-            current = new ThreadPoolExecutor(
-                    THREADS_MAX, THREADS_MAX, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                        Thread thread = new Thread(work, "revtree-listener-" + number.incrementAndGet());
-                        thread.setDaemon(true);
-                        return thread;
-                    });
-            current.allowCoreThreadTimeOut(true);
-            if (closed) {
-                current.shutdown();
-            }
-            pool = current;
+        if (configured == null) {
+            LISTENER_THREADS.newThread(delivery).start();
+        } else {
+            configured.execute(delivery);
         }
-        return current;
     }
 
     /**
@@ -237,8 +196,10 @@ public final class BranchWatchers {
      */
     public void close() {
         List<BranchFeed> feeds = new ArrayList<>();
+        BranchFollower following;
         synchronized (this) {
             closed = true;
+            following = follower;
             branches.values().forEach(each -> feeds.add(each.feed));
             branches.clear();
         }
@@ -249,10 +210,8 @@ public final class BranchWatchers {
         if (!ListenerRegistration.isRunningHere(this)) {
             feeds.forEach(feed -> feed.poller().awaitEnd(until - SystemCalls.nanoTime()));
         }
-        synchronized (this) {
-            if (pool != null) {
-                pool.shutdown();
-            }
+        if (following != null) {
+            following.stop(until - SystemCalls.nanoTime());
         }
     }
 }

@@ -2,8 +2,6 @@ package io.revtree.internal.history.watch;
 
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
-import io.revtree.LimitExceededException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
@@ -11,9 +9,12 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.store.BlobId;
+import io.revtree.store.StoreException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -175,15 +176,32 @@ final class Delivery implements Runnable {
     }
 
     private void call(FeedPosition reached, FeedEvent event) {
+        Runnable call = prepared(event);
         if (!positions.startCall(registration, reached)) {
             return;
         }
         try {
-            registration.call(event);
+            registration.call(call);
         } catch (Throwable e) { // also checked exceptions, which code in other languages can throw
             feed.reports().listenerFailed(registration.pattern(), event.upTo(), e);
         } finally {
             positions.endCall(registration);
+        }
+    }
+
+    /** Returns the call for an event. A fault that neither another try nor the newest state would avoid counts as the listener's. */
+    private Runnable prepared(FeedEvent event) {
+        try {
+            return registration.listener().prepare(event);
+        } catch (StoreException | PrunedRevisionException e) {
+            if (event instanceof FeedEvent.State) {
+                positions.restart(registration);
+            }
+            throw e;
+        } catch (RuntimeException | Error e) {
+            return () -> {
+                throw e;
+            };
         }
     }
 }

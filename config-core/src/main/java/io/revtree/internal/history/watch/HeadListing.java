@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeadListing {
 
+    /** Number of branches from which their polls share a listing. */
+    static final int MANY_BRANCHES = 32;
+
     private final KvStore store;
     private final long ageNanosMax;
     private @Nullable Map<String, byte[]> heads;
@@ -27,7 +30,12 @@ final class HeadListing {
 
     /** Returns whether a recent listing has the head that this process knows. If not, the caller reads the head. */
     boolean confirms(Branch branch) {
-        return branch.head().hasValue(recent().get(HeadRef.PREFIX + branch.name()));
+        return branch.confirm(recent().get(HeadRef.PREFIX + branch.name()));
+    }
+
+    /** Returns whether a recent listing has a branch. */
+    boolean has(Branch branch) {
+        return recent().containsKey(HeadRef.PREFIX + branch.name());
     }
 
     private synchronized Map<String, byte[]> recent() {

@@ -4,7 +4,6 @@ import io.revtree.Registration;
 import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.store.BlobId;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,7 @@ final class ListenerRegistration implements Registration {
 
     private final BranchFeed feed;
     private final PathPattern pattern;
-    private final Consumer<FeedEvent> listener;
+    private final FeedListener listener;
 
     /** The bound on the deliveries to the listener; null for none. */
     final @Nullable WorkMemory memory;
@@ -71,7 +70,7 @@ final class ListenerRegistration implements Registration {
             long generation,
             @Nullable BlobId startAfter,
             FeedEvent.@Nullable State pendingState,
-            Consumer<FeedEvent> listener) {
+            FeedListener listener) {
         this.feed = feed;
         this.pattern = pattern;
         this.position = position;
@@ -92,12 +91,16 @@ final class ListenerRegistration implements Registration {
         return pattern;
     }
 
-    /** Calls the listener in the current thread. */
-    void call(FeedEvent event) {
+    FeedListener listener() {
+        return listener;
+    }
+
+    /** Makes a prepared call of the listener in the current thread. */
+    void call(Runnable call) {
         ListenerRegistration outer = RUNNING.get();
         RUNNING.set(this);
         try {
-            listener.accept(event);
+            call.run();
         } finally {
             if (outer == null) {
                 RUNNING.remove();

@@ -28,7 +28,7 @@ final class WatchReports {
     void delayed(String branch, Throwable fault) {
         if (fault instanceof SchemaMismatchException) {
             LOG.error(
-                    "this program cannot follow branch '{}', so its reads show old values and its listeners get no events;"
+                    "this program cannot follow branch '{}', so its reads and writes fail and its listeners get no events;"
                             + " replace it by a release whose schema fits the tree: {}",
                     branch,
                     fault.getMessage());

@@ -30,7 +30,7 @@ public record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) 
      * @param root the root's file
      * @param imported the canonical form of the root's file and all that it imports
      * @param given all files with their imports; protobuf's own are left out unless others import them
-     * @throws io.revtree.InvalidSchemaException if a file cannot be linked
+     * @throws io.revtree.internal.fault.InvalidSchemaException if a file cannot be linked
      */
     public static AnyTypes of(FileDescriptor root, FileDescriptorSet imported, FileDescriptorSet given) {
         Set<String> known = new HashSet<>();

@@ -6,7 +6,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.proto.wire.FieldRole;
 import io.revtree.internal.proto.wire.MessageShape;

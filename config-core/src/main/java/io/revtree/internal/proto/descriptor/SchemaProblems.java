@@ -1,6 +1,6 @@
 package io.revtree.internal.proto.descriptor;
 
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import java.util.Collection;
 import java.util.stream.Collectors;
 

@@ -64,6 +64,13 @@ public final class LackedFields {
                 lacking);
     }
 
+    /** Returns the fields of a schema that have some full names. */
+    public static LackedFields named(TreeSchema schema, List<String> names) {
+        LackedFields named = new LackedFields(schema.types.byName());
+        named.names.addAll(names);
+        return named;
+    }
+
     /** Walks the pairs of types whose values can be in a tree: below the root, or in an Any. */
     static void walkStorable(SchemaWalk walk, TreeSchema one, TreeSchema other) {
         walk.walk(one.types.root(), other.types.root());
@@ -104,7 +111,8 @@ public final class LackedFields {
                 .toList();
     }
 
-    private Map<String, List<Object>> valuesIn(String type, ByteString message) {
+    /** Returns the values that they have in such a message, by their names. */
+    public Map<String, List<Object>> valuesIn(String type, ByteString message) {
         Map<String, List<Object>> values = new HashMap<>();
         search(type, message, 0, (name, value) -> {
             if (names.contains(name)) {

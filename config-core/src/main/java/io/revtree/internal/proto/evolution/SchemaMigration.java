@@ -3,7 +3,6 @@ package io.revtree.internal.proto.evolution;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
-import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.option.SecretMarks;

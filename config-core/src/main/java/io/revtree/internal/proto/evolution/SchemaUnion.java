@@ -11,7 +11,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.DynamicMessage;
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.schema.Declarations;

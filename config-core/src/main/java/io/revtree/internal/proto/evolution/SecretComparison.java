@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.SchemaMismatchException;
-import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.option.SchemaTypes;

@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.SchemaChange;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.revtree.internal.proto.json;
 
 import io.revtree.ConfigException;
+import io.revtree.FaultKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ public final class InvalidJsonException extends ConfigException {
             String heading,
             String problem,
             @Nullable InvalidJsonException unquoted) {
-        super(null, heading + ": " + problem);
+        super(FaultKind.INVALID, null, heading + ": " + problem);
         this.line = position.line();
         this.column = position.column();
         this.place = place;

@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.wire.WireCursor;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -183,7 +183,7 @@ public final class KeyShape {
     /**
      * Returns the key as it is written in a path.
      *
-     * @throws io.revtree.CorruptObjectException if its bytes do not have this shape
+     * @throws io.revtree.internal.fault.CorruptObjectException if its bytes do not have this shape
      */
     public String format(Key key) {
         if (isPosition()) {

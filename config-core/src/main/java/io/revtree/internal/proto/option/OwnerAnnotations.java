@@ -9,7 +9,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.option.OwnerOption.Target;
 import io.revtree.internal.proto.option.OwnerOptions.Slot;

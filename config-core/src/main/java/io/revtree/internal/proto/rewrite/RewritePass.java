@@ -2,8 +2,8 @@ package io.revtree.internal.proto.rewrite;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.WireFormat;
-import io.revtree.CorruptObjectException;
-import io.revtree.SealedText;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Place;

@@ -38,7 +38,7 @@ public record WireValue(int wireType, long bits, ByteString bytes) {
         return new WireValue(wireType, 0, other);
     }
 
-    /** Splits a message into its fields by number, or throws {@link io.revtree.CorruptObjectException}. */
+    /** Splits a message into its fields by number, or throws {@link io.revtree.internal.fault.CorruptObjectException}. */
     static SortedMap<Integer, List<WireValue>> fieldsOf(ByteString encoded) {
         SortedMap<Integer, List<WireValue>> fields = new TreeMap<>();
         for (WireCursor field = new WireCursor(encoded.toByteArray(), 0, encoded.size()); field.next(); ) {

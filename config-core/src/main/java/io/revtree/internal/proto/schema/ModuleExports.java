@@ -2,7 +2,7 @@ package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Message;
-import io.revtree.InvalidSchemaException;
+import io.revtree.internal.fault.InvalidSchemaException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

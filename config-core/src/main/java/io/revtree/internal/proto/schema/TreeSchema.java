@@ -6,10 +6,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.revtree.CorruptObjectException;
-import io.revtree.InvalidSchemaException;
 import io.revtree.SchemaMismatchException;
-import io.revtree.UnreadableTreeException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.InvalidSchemaException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.proto.descriptor.AnyTypes;
 import io.revtree.internal.proto.descriptor.RootFileOption;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
@@ -218,7 +218,7 @@ public final class TreeSchema {
      * Compiles the schema from a stored body, which {@link #storedBody} returned. Reads return DynamicMessages.
      *
      * @throws CorruptObjectException for other bytes
-     * @throws io.revtree.UnreadableTreeException if it requires a feature of a later release
+     * @throws io.revtree.internal.fault.UnreadableTreeException if it requires a feature of a later release
      */
     public static TreeSchema ofStored(byte[] bytes) {
         SchemaBody body = SchemaBody.parse(bytes).ofTypes();

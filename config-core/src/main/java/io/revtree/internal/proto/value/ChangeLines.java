@@ -2,7 +2,6 @@ package io.revtree.internal.proto.value;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
-import io.revtree.LeafChange;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.List;
@@ -100,10 +99,10 @@ public final class ChangeLines {
 
     private String description(ChangedLeaf leaf, boolean hasSecrets) {
         NestedValue subject = leaf.subject();
-        if (leaf.kind() == LeafChange.Kind.REENCODED) {
+        if (leaf.kind() == ChangedLeaf.Kind.REENCODED) {
             return "same value, other encoding";
         }
-        if (leaf.kind() == LeafChange.Kind.MOVED) {
+        if (leaf.kind() == ChangedLeaf.Kind.MOVED) {
             return "moved from position "
                     + Objects.requireNonNull(leaf.before()).position() + " to " + subject.position();
         }
@@ -113,8 +112,8 @@ public final class ChangeLines {
         if (subject.isSecretText()) {
             return ofSecret(before, after);
         }
-        if (leaf.kind() != LeafChange.Kind.CHANGED && subject.position() >= 0) {
-            return leaf.kind() == LeafChange.Kind.ADDED
+        if (leaf.kind() != ChangedLeaf.Kind.CHANGED && subject.position() >= 0) {
+            return leaf.kind() == ChangedLeaf.Kind.ADDED
                     ? highlighter.added("inserted " + shortened(after, hasSecrets))
                     : highlighter.removed("removed " + shortened(before, hasSecrets));
         }

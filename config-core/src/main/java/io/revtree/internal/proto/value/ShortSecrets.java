@@ -1,6 +1,6 @@
 package io.revtree.internal.proto.value;
 
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,8 +1,8 @@
 package io.revtree.internal.proto.wire;
 
 import com.google.protobuf.WireFormat;
-import io.revtree.CorruptObjectException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

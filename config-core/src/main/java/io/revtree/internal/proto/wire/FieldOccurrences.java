@@ -1,7 +1,7 @@
 package io.revtree.internal.proto.wire;
 
 import com.google.protobuf.WireFormat;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import org.jspecify.annotations.Nullable;
 
 /**

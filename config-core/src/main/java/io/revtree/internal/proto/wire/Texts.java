@@ -1,7 +1,7 @@
 package io.revtree.internal.proto.wire;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 
 /** Check that all strings in an encoded message are valid UTF-8. */
 public final class Texts {

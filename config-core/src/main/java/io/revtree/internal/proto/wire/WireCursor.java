@@ -1,7 +1,7 @@
 package io.revtree.internal.proto.wire;
 
 import com.google.protobuf.WireFormat;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 
 /**
  * Cursor over the fields of an encoded message, canonical or not, without copying. An inner message needs a cursor of

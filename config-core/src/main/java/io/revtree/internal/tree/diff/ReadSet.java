@@ -3,51 +3,73 @@ package io.revtree.internal.tree.diff;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.NotAContainerException;
 import io.revtree.TypeMismatchException;
+import io.revtree.internal.fault.NotAContainerException;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The reads of one transaction, which tell at its commit whether others have outdated them. Not thread-safe.
  *
- * <p>A serializable transaction depends on all its reads, and on the values that its edits overwrite: if these are unchanged, the merge
- * gives the tree that the transaction would have made on the newest state. Any other transaction depends only on the fields that it has
- * {@linkplain #claim claimed}, and on the rest of their nodes if it has read them.
  */
 public final class ReadSet {
 
-    /** After so many reads, a transaction that is not serializable counts as having read everything. */
-    private static final int READS_MAX = 10_000;
-
-    private final boolean serializable;
-    private final Set<TrackedRead> reads = new LinkedHashSet<>();
-    private final Set<TrackedRead.Field> claims = new LinkedHashSet<>();
-
-    /** Begins without reads. */
-    public ReadSet(boolean serializable) {
-        this.serializable = serializable;
+    /** The part of the tree on which a transaction depends, besides what it {@linkplain #claim claims} and {@linkplain #require requires}. */
+    public enum Isolation {
+        /** The rest of a node with a claimed field, if it has read that node. */
+        MERGING,
+        /** All that it has read. */
+        READS,
+        /**
+         * Also the values that its edits overwrite. If these are unchanged, the merge gives the tree that the transaction would have made on
+         * the newest state.
+         */
+        SERIALIZABLE
     }
 
-    /** Returns whether the transaction depends on all its reads. */
-    public boolean isSerializable() {
-        return serializable;
+    /** After so many reads, a transaction that merges counts as having read everything. */
+    private static final int READS_MAX = 10_000;
+
+    private final Set<TrackedRead> reads = new LinkedHashSet<>();
+    private final Set<TrackedRead.Field> claims = new LinkedHashSet<>();
+    private final List<TrackedRead> required = new ArrayList<>(0);
+    private Isolation isolation;
+
+    /** Begins without reads. */
+    public ReadSet(Isolation isolation) {
+        this.isolation = isolation;
+    }
+
+    public Isolation isolation() {
+        return isolation;
+    }
+
+    /** Makes the transaction serializable, for a part that asks for it. */
+    public void serialize() {
+        isolation = Isolation.SERIALIZABLE;
     }
 
     /** Notes a read, whether it finds something or not. A parallel stream may call this from several threads. */
     public synchronized void add(TrackedRead read) {
-        reads.add(serializable || reads.size() < READS_MAX ? read : TrackedRead.Content.ALL);
+        reads.add(isolation != Isolation.MERGING || reads.size() < READS_MAX ? read : TrackedRead.Content.ALL);
     }
 
     /** Notes the part of the tree that decides the effect of an edit. */
     public void addForEdit(TrackedRead read) {
-        if (serializable) {
+        if (isolation == Isolation.SERIALIZABLE) {
             reads.add(read);
         }
+    }
+
+    /** Notes a read that counts in every isolation. */
+    public void require(TrackedRead read) {
+        required.add(read);
     }
 
     /** Notes a field that others must not change, not even to the value that the transaction gives it. */
@@ -64,21 +86,16 @@ public final class ReadSet {
     @SuppressWarnings(
             "MixedMutabilityReturnType") // callers only read it; a wrapper would cost an allocation per commit
     public Set<ConfigPath> outdated(Tree began, Tree now) {
-        if (began.root() == now.root() || (!serializable && claims.isEmpty())) {
+        boolean merges = isolation == Isolation.MERGING;
+        if (began.root() == now.root() || (merges && claims.isEmpty() && required.isEmpty())) {
             return Set.of();
         }
         Set<ConfigPath> places = new LinkedHashSet<>();
+        addDifferences(required, began, now, places);
         addDifferences(claims, began, now, places);
         if (places.isEmpty() && !reads.isEmpty()) {
-            addDifferences(reads, began, serializable ? now : withClaimedNodes(began, now), places);
+            addDifferences(reads, began, merges ? withClaimedNodes(began, now) : now, places);
         }
-        return places;
-    }
-
-    /** Returns the places that were read and that differ in two trees, whether the transaction depends on them or not. */
-    public Set<ConfigPath> changed(Tree before, Tree after) {
-        Set<ConfigPath> places = new LinkedHashSet<>();
-        addDifferences(reads, before, after, places);
         return places;
     }
 

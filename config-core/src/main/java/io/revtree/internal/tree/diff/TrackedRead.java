@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +150,21 @@ public sealed interface TrackedRead {
             return Stream.iterate(value, Objects::nonNull, NestedValue::above)
                     .filter(level -> level.value() != null)
                     .count();
+        }
+    }
+
+    /**
+     * The node that has a value.
+     *
+     * @param search returns its path in a tree; null if no node has the value
+     */
+    record Lookup(Function<Tree, @Nullable ConfigPath> search) implements TrackedRead {
+
+        @Override
+        public @Nullable ConfigPath difference(Tree before, Tree after) {
+            ConfigPath was = search.apply(before);
+            ConfigPath now = search.apply(after);
+            return Objects.equals(was, now) ? null : Objects.requireNonNullElse(now, was);
         }
     }
 

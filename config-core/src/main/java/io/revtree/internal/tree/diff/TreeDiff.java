@@ -3,7 +3,7 @@ package io.revtree.internal.tree.diff;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;

@@ -5,8 +5,6 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
-import io.revtree.ConflictValue;
-import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.json.FieldValues;
@@ -74,7 +72,7 @@ final class NodeConflicts {
     /** Returns the conflict of a whole child field; null stands for one that the schema does not know. */
     Conflict inChildren(int number, @Nullable ChildField field) {
         return field == null
-                ? conflict(String.valueOf(number), ConflictValues.NONE)
+                ? conflict(String.valueOf(number), Conflict.Values.NONE)
                 : conflict(
                         field.name(),
                         new Found(
@@ -93,7 +91,7 @@ final class NodeConflicts {
                         children(theirs, field, runs.theirs())));
     }
 
-    private Conflict conflict(String field, ConflictValues values) {
+    private Conflict conflict(String field, Conflict.Values values) {
         List<Message> nodes = parsed().stream()
                 .map(node -> (Message) Objects.requireNonNull(node.value()))
                 .toList();
@@ -109,7 +107,7 @@ final class NodeConflicts {
     }
 
     /** Reads a run of children, or all for null, while the merge still keeps them in the store. */
-    private Supplier<@Nullable ConflictValue> children(Node node, ChildField field, @Nullable Run run) {
+    private Supplier<Conflict.@Nullable Value> children(Node node, ChildField field, @Nullable Run run) {
         Container container = node.containerOrEmpty(field);
         int from = run == null ? 0 : run.from();
         int count = run == null ? Math.toIntExact(container.size()) : run.count();
@@ -121,7 +119,7 @@ final class NodeConflicts {
         ValueTypes types = ValueTypes.of(schema);
         return () -> count == 0
                 ? null
-                : new ConflictValue(
+                : new Conflict.Value(
                         field.name() + "[" + from + "]",
                         "/" + field.name() + "/" + from,
                         count,
@@ -130,7 +128,7 @@ final class NodeConflicts {
                                 .toList()));
     }
 
-    private static @Nullable ConflictValue value(NestedValue node, FieldPath field, @Nullable Run run) {
+    private static Conflict.@Nullable Value value(NestedValue node, FieldPath field, @Nullable Run run) {
         List<FieldPath.Step> steps = field.steps();
         if (steps.isEmpty() || (run != null && run.count() == 0)) {
             return null;
@@ -143,13 +141,13 @@ final class NodeConflicts {
                     return null;
                 }
                 List<NestedValue> elements = all.subList(run.from(), run.from() + run.count());
-                return new ConflictValue(
+                return new Conflict.Value(
                         elements.get(0).path().toString(), elements.get(0).pointer(), run.count(), array(elements));
             }
             NestedValue value = orOtherMember(owner.at(FieldPath.NODE.with(steps.get(steps.size() - 1))), owner);
             return value.value() == null
                     ? null
-                    : new ConflictValue(value.path().toString(), value.pointer(), 0, value.json());
+                    : new Conflict.Value(value.path().toString(), value.pointer(), 0, value.json());
         } catch (InvalidPathException e) {
             return null; // within a field that only a newer schema has, or an Any that JSON shows as bytes
         }
@@ -177,23 +175,23 @@ final class NodeConflicts {
 
     /** Values that are found on demand, since a transaction that is repeated never looks at them. */
     private record Found(
-            Supplier<@Nullable ConflictValue> inBase,
-            Supplier<@Nullable ConflictValue> inOurs,
-            Supplier<@Nullable ConflictValue> inTheirs)
-            implements ConflictValues {
+            Supplier<Conflict.@Nullable Value> inBase,
+            Supplier<Conflict.@Nullable Value> inOurs,
+            Supplier<Conflict.@Nullable Value> inTheirs)
+            implements Conflict.Values {
 
         @Override
-        public @Nullable ConflictValue base() {
+        public Conflict.@Nullable Value base() {
             return inBase.get();
         }
 
         @Override
-        public @Nullable ConflictValue ours() {
+        public Conflict.@Nullable Value ours() {
             return inOurs.get();
         }
 
         @Override
-        public @Nullable ConflictValue theirs() {
+        public Conflict.@Nullable Value theirs() {
             return inTheirs.get();
         }
     }

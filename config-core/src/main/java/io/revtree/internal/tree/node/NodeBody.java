@@ -1,7 +1,7 @@
 package io.revtree.internal.tree.node;
 
-import io.revtree.CorruptObjectException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.proto.wire.ByteWriter;

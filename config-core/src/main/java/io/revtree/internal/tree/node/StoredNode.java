@@ -1,7 +1,7 @@
 package io.revtree.internal.tree.node;
 
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.schema.ChildField;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +29,12 @@ public final class TreeContext {
     private final ChunkRules rules;
     private final PathIndex pathIndex;
     private final IntSupplier era;
+    private final Function<@Nullable BlobId, Stream<NodeType>> knownTypes;
     private final @Nullable Function<BlobId, @Nullable NodeType> schemas;
     private final ConcurrentHashMap<NodeType, NodeCodec> codecs = new ConcurrentHashMap<>();
     private final ContainerIds containerIds = new ContainerIds();
     private final Set<BlobId> known = ConcurrentHashMap.newKeySet();
-    private final Set<String> examined = ConcurrentHashMap.newKeySet();
+    private final Set<Object> examined = ConcurrentHashMap.newKeySet();
 
     /** Creates the context for trees that only this program's schema describes, without an index of paths. */
     public TreeContext(NodeType rootType, ObjectReader reader, ChunkRules rules) {
@@ -52,7 +54,7 @@ public final class TreeContext {
             ChunkRules rules,
             long indexBytesMax,
             @Nullable Function<BlobId, @Nullable NodeType> schemas) {
-        this(rootType, reader, rules, new PathIndex(indexBytesMax), schemas, eraOf(rootType));
+        this(rootType, reader, rules, new PathIndex(indexBytesMax), schemas, eraOf(rootType), schema -> Stream.empty());
     }
 
     private static IntSupplier eraOf(NodeType root) {
@@ -66,8 +68,10 @@ public final class TreeContext {
             ChunkRules rules,
             PathIndex pathIndex,
             @Nullable Function<BlobId, @Nullable NodeType> schemas,
-            IntSupplier era) {
+            IntSupplier era,
+            Function<@Nullable BlobId, Stream<NodeType>> knownTypes) {
         this.era = era;
+        this.knownTypes = knownTypes;
         this.rootType = rootType;
         this.reader = reader;
         this.rules = rules;
@@ -82,12 +86,22 @@ public final class TreeContext {
 
     /** Returns a context for another schema that shares the cache and the index with this one. */
     public TreeContext withRoot(NodeType other) {
-        return new TreeContext(other, reader, rules, pathIndex, schemas, eraOf(other));
+        return new TreeContext(other, reader, rules, pathIndex, schemas, eraOf(other), knownTypes);
     }
 
     /** Returns a context for the types of a program, which do not tell their era. */
     public TreeContext inEra(IntSupplier given) {
-        return new TreeContext(rootType, reader, rules, pathIndex, schemas, given);
+        return new TreeContext(rootType, reader, rules, pathIndex, schemas, given, knownTypes);
+    }
+
+    /** Returns a context with a source for {@link #knownTypes}. */
+    public TreeContext knowing(Function<@Nullable BlobId, Stream<NodeType>> types) {
+        return new TreeContext(rootType, reader, rules, pathIndex, schemas, era, types);
+    }
+
+    /** Returns the types of the root in a schema that commits link, and in all others that the open tree has met. */
+    public Stream<NodeType> knownTypes(@Nullable BlobId schema) {
+        return knownTypes.apply(schema);
     }
 
     /** Returns the {@linkplain io.revtree.internal.proto.schema.MigrationLog era} of the values that these types read. */
@@ -124,9 +138,14 @@ public final class TreeContext {
         }
     }
 
-    /** Returns whether a subject of a warning comes up for the first time. Beyond a limit, no subject does. */
-    public boolean isFirstExamination(String subject) {
-        return !examined.contains(subject) && examined.size() < EXAMINED_MAX && examined.add(subject);
+    /** Notes a pattern or another subject that needs no second look; returns whether it is new. Beyond a limit, none is noted. */
+    public boolean examine(Object subject) {
+        return examined.size() < EXAMINED_MAX && examined.add(subject);
+    }
+
+    /** Returns whether {@link #examine} has noted a subject. */
+    public boolean wasExamined(Object subject) {
+        return examined.contains(subject);
     }
 
     public NodeType rootType() {

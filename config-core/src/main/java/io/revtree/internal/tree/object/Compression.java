@@ -1,7 +1,7 @@
 package io.revtree.internal.tree.object;
 
-import io.revtree.CorruptObjectException;
-import io.revtree.UnreadableTreeException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.proto.wire.ByteReader;
 import java.util.Arrays;
 

@@ -14,7 +14,7 @@ public interface ObjectDecoder<T> {
     /**
      * Decodes an object of that kind.
      *
-     * @throws io.revtree.CorruptObjectException if its body or links are wrong in any way
+     * @throws io.revtree.internal.fault.CorruptObjectException if its body or links are wrong in any way
      */
     T decode(StoredObject object);
 

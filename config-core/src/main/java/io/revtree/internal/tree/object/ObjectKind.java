@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.object;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.Locale;
 
 /** The kind of a stored object. Its code is part of the envelope. */

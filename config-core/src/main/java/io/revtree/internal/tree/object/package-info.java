@@ -3,7 +3,7 @@
  * here knows what a body means.
  *
  * <p>An object is trusted only after its bytes were hashed to its id. Any damage results in a
- * {@link io.revtree.CorruptObjectException}.
+ * {@link io.revtree.internal.fault.CorruptObjectException}.
  */
 @NullMarked
 package io.revtree.internal.tree.object;

@@ -1,7 +1,7 @@
 package io.revtree.internal.tree.path;
 
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

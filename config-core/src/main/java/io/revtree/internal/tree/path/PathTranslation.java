@@ -4,7 +4,9 @@ import io.revtree.ConfigPath;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.Iterator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The translation of paths between two versions of a schema, whose names of fields and of enum values may differ. */
@@ -35,5 +37,22 @@ public final class PathTranslation {
             target = same.type();
         }
         return translated;
+    }
+
+    /** Gives the fields in a path or a pattern the names of another schema, up to a field that one of the two lacks, or a wildcard for one. */
+    public static void rename(List<String> segments, NodeType from, NodeType to) {
+        NodeType own = from;
+        NodeType other = to;
+        for (int i = 0; i < segments.size() && !segments.get(Math.max(0, i - 1)).equals(PathPattern.ANY); i++) {
+            ChildField field = own.child(segments.get(i));
+            ChildField there = field == null ? null : other.child(field.number());
+            if (field == null || there == null) {
+                return;
+            }
+            segments.set(i, there.name());
+            i += field.isContainer() ? 1 : 0;
+            own = field.type();
+            other = there.type();
+        }
     }
 }

@@ -4,11 +4,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.FoundNode;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.schema.ChildField;
@@ -173,6 +173,11 @@ public final class Tree {
 
     public TreeContext context() {
         return context;
+    }
+
+    /** Returns the types of the root in this tree's commit, and in all other schemas that the open tree has met. */
+    Stream<NodeType> knownTypes() {
+        return context.knownTypes(schema);
     }
 
     /** Returns the state of the root in a set of nodes. */
@@ -468,9 +473,9 @@ public final class Tree {
     }
 
     /** Returns one page of the children of a container. */
-    public List<Message> list(ConfigPath path, PageRequest page, @Nullable ReadHooks readHooks) {
+    public List<Message> list(ConfigPath path, PageRequest page, int depth, @Nullable ReadHooks readHooks) {
         ResolvedPath route = route(path);
-        Iterator<Message> children = children(route, path, entriesOf(route, path, page), 0, readHooks);
+        Iterator<Message> children = children(route, path, entriesOf(route, path, page), depth, readHooks);
         List<Message> messages = new ArrayList<>();
         while (messages.size() < page.limit() && children.hasNext()) {
             messages.add(children.next());

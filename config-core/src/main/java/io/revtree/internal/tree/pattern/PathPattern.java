@@ -39,6 +39,12 @@ public final class PathPattern {
                 segments.stream().map(segment -> normal(pattern, segment)).toList());
     }
 
+    /** Returns whether a text has a wildcard as one of its segments. */
+    public static boolean hasWildcard(String path) {
+        return ConfigPath.parse(path).segments().stream()
+                .anyMatch(segment -> segment.equals(ONE) || segment.equals(ANY));
+    }
+
     /** Returns a segment with its key in the tree's own spelling, so that equal keys are spelled alike. */
     private static String normal(String pattern, String segment) {
         if (segment.equals(ONE) || segment.equals(ANY)) {

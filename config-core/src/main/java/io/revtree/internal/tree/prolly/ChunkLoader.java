@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.prolly;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.CacheHandle;
 import io.revtree.internal.tree.object.Cached;
 import io.revtree.internal.tree.object.ObjectDecoder;

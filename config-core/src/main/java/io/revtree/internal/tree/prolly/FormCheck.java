@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.prolly;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

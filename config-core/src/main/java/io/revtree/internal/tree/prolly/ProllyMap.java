@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.prolly;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.tree.object.CacheHandle;

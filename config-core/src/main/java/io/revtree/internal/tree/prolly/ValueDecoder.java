@@ -11,7 +11,7 @@ public interface ValueDecoder<V> extends ObjectDecoder<V> {
     /**
      * Decodes a value whose body is stored inside a chunk. It may keep the array, which never changes.
      *
-     * @throws io.revtree.CorruptObjectException if the bytes are not such a body
+     * @throws io.revtree.internal.fault.CorruptObjectException if the bytes are not such a body
      */
     V decodeInside(byte[] bytes, int from, int to);
 

@@ -173,6 +173,16 @@ public final class ForwardConversion {
         return target == null ? encoded : converted(LazyPath.of(types, path), target, encoded, false, effects);
     }
 
+    /** Converts a child of a container in the same way. Its effects have the place of the container's owner. */
+    public byte[] child(NodeType types, ConfigPath container, byte[] encoded, Consumer<Effect> effects) {
+        ResolvedPath route = ResolvedPath.of(types, container);
+        Target owner = targetAt(route);
+        Target target = owner == null ? null : below(owner, route.toContainer().number());
+        return target == null
+                ? encoded
+                : converted(LazyPath.of(types, container.above()), target, encoded, false, effects);
+    }
+
     /** Returns whether a rewrite changes a type at a path or below it, even if all values keep their bytes. */
     public boolean rewritesAt(Tree state, ConfigPath path) {
         ResolvedPath route = ResolvedPath.of(state.context().rootType(), path);

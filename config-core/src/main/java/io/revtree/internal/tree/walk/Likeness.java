@@ -2,7 +2,7 @@ package io.revtree.internal.tree.walk;
 
 import com.google.protobuf.ByteString;
 import io.revtree.FieldPath;
-import io.revtree.SealedText;
+import io.revtree.internal.proto.json.SealedText;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.schema.ChildField;

@@ -1,12 +1,12 @@
 package io.revtree.internal.upkeep.gc;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefSnapshot;
 import io.revtree.internal.commit.refs.SideHeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.KvStore;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,11 +1,10 @@
 package io.revtree.internal.upkeep.gc;
 
-import io.revtree.CollectOptions;
-import io.revtree.CollectProgress;
-import io.revtree.Collected;
-import io.revtree.CollectionInterruptedException;
+import io.revtree.ConfigException;
 import io.revtree.ContentionException;
-import io.revtree.CorruptObjectException;
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.CollectProgress;
+import io.revtree.Maintenance.Collected;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.CollectionEpochs;
 import io.revtree.internal.commit.refs.HeadRef;
@@ -13,6 +12,7 @@ import io.revtree.internal.commit.refs.HistoryCutsRef;
 import io.revtree.internal.commit.refs.RefSnapshot;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreMoment;
@@ -73,7 +73,7 @@ final class GarbageCollector {
      *     leads to are not known; nothing was deleted
      * @throws ContentionException if others kept moving refs, or if another collection overtook this one; nothing was
      *     deleted
-     * @throws CollectionInterruptedException if the thread was interrupted; this is checked before each batch
+     * @throws ConfigException if the thread was interrupted; this is checked before each batch
      */
     Collected run() {
         if (options.dryRun()) {

@@ -1,8 +1,8 @@
 package io.revtree.internal.upkeep.gc;
 
-import io.revtree.CollectOptions;
-import io.revtree.Collected;
-import io.revtree.PruneProgress;
+import io.revtree.Maintenance.CollectOptions;
+import io.revtree.Maintenance.Collected;
+import io.revtree.Maintenance.PruneProgress;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.internal.commit.repository.Repository;

@@ -2,8 +2,7 @@ package io.revtree.internal.upkeep.gc;
 
 import io.revtree.Commit;
 import io.revtree.ContentionException;
-import io.revtree.CorruptObjectException;
-import io.revtree.PruneProgress;
+import io.revtree.Maintenance.PruneProgress;
 import io.revtree.Pruned;
 import io.revtree.Retention;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -11,6 +10,7 @@ import io.revtree.internal.commit.refs.ExpiringRef;
 import io.revtree.internal.commit.refs.HistoryCutsRef;
 import io.revtree.internal.commit.refs.RefSnapshot;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;

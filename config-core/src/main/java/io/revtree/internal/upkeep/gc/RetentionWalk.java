@@ -1,7 +1,6 @@
 package io.revtree.internal.upkeep.gc;
 
-import io.revtree.CorruptObjectException;
-import io.revtree.PruneProgress;
+import io.revtree.Maintenance.PruneProgress;
 import io.revtree.Retention;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.CommitReadAhead;
@@ -9,6 +8,7 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefSnapshot;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.HashMap;

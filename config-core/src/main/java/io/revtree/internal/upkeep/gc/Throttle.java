@@ -1,6 +1,7 @@
 package io.revtree.internal.upkeep.gc;
 
-import io.revtree.CollectionInterruptedException;
+import io.revtree.ConfigException;
+import io.revtree.FaultKind;
 import io.revtree.internal.util.thread.SystemCalls;
 import java.util.concurrent.TimeUnit;
 
@@ -25,7 +26,7 @@ final class Throttle {
     /**
      * Waits until this many units may be processed.
      *
-     * @throws CollectionInterruptedException if the thread is interrupted before that
+     * @throws ConfigException if the thread is interrupted before that
      */
     void take(long units) {
         checkInterrupt();
@@ -43,8 +44,11 @@ final class Throttle {
 
     private static void checkInterrupt() {
         if (Thread.currentThread().isInterrupted()) {
-            throw new CollectionInterruptedException("the collection was stopped because its thread was interrupted;"
-                    + " this is harmless, and the next collection deletes the rest");
+            throw new ConfigException(
+                    FaultKind.TRY_AGAIN,
+                    null,
+                    "the collection was stopped because its thread was interrupted;"
+                            + " this is harmless, and the next collection deletes the rest");
         }
     }
 }

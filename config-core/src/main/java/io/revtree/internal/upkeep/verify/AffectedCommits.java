@@ -1,7 +1,7 @@
 package io.revtree.internal.upkeep.verify;
 
 import io.revtree.CommitId;
-import io.revtree.VerifyFault;
+import io.revtree.Verification;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class AffectedCommits {
     }
 
     private boolean list(Listed commit) {
-        return listed.size() < VerifyFault.HARMED_MAX && listed.add(commit);
+        return listed.size() < Verification.Fault.HARMED_MAX && listed.add(commit);
     }
 
     /** Adds other commits, none of which is here yet. */

@@ -1,6 +1,6 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;

@@ -1,10 +1,10 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.CommitReadAhead;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.internal.tree.prolly.ChunkRules;

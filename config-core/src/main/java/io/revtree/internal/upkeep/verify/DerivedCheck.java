@@ -1,13 +1,12 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.Maintenance.VerifyProgress;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
-import io.revtree.VerifyProgress;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideHeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ final class DerivedCheck {
     private final KvStore store;
     private final HistoryCuts cuts;
     private final ChunkRules rules;
-    private final List<VerifyFault> harmless = new ArrayList<>();
+    private final List<Verification.Fault> harmless = new ArrayList<>();
     private long objects;
     private long bytes;
 
@@ -42,10 +41,10 @@ final class DerivedCheck {
     Verification addTo(Verification rest, boolean deletes) {
         for (String ref : SideRefs.DERIVED) {
             SideHeadRef side = new SideHeadRef(store, ref);
-            VerifyFault fault = firstFault(ref, side);
+            Verification.Fault fault = firstFault(ref, side);
             if (fault != null) {
                 String problem = "the index " + ref + " is damaged: " + fault.problem();
-                harmless.add(new VerifyFault(null, fault.object(), problem, 0, null, null, List.of()));
+                harmless.add(new Verification.Fault(null, fault.object(), problem, 0, null, null, List.of()));
                 boolean _ = deletes && side.delete();
             }
         }
@@ -60,7 +59,7 @@ final class DerivedCheck {
                 List.of());
     }
 
-    private @Nullable VerifyFault firstFault(String ref, SideHeadRef side) {
+    private Verification.@Nullable Fault firstFault(String ref, SideHeadRef side) {
         byte[] value = side.read();
         Verification found = walk(ref, value);
         byte[] now = found.isSound() ? value : side.read();

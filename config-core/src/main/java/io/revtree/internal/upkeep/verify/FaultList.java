@@ -1,8 +1,7 @@
 package io.revtree.internal.upkeep.verify;
 
+import io.revtree.Maintenance.VerifyProgress;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
-import io.revtree.VerifyProgress;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,11 +97,11 @@ final class FaultList {
     }
 
     Verification result(long repaired, List<String> takenRefs) {
-        List<VerifyFault> found = new ArrayList<>(faults.size());
+        List<Verification.Fault> found = new ArrayList<>(faults.size());
         for (int i = 0; i < faults.size(); i++) {
             Found fault = faults.get(i);
             AffectedCommits affected = sets.commits(i);
-            found.add(new VerifyFault(
+            found.add(new Verification.Fault(
                     fault.path,
                     fault.object == null ? null : fault.object.toString(),
                     fault.problem,

@@ -1,6 +1,6 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.tree.node.StoredNode;

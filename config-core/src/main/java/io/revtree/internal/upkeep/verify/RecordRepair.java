@@ -1,8 +1,6 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.Verification;
-import io.revtree.VerifyFault;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
@@ -14,6 +12,7 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.refs.UnconfirmedTags;
 import io.revtree.internal.commit.refs.WriteTries;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.prolly.ChunkRules;
@@ -43,7 +42,7 @@ final class RecordRepair {
      * @param soundHead the newest commit if its state is sound; otherwise null
      */
     private record Damage(
-            List<VerifyFault> faults, @Nullable CommitObject soundHead) {}
+            List<Verification.Fault> faults, @Nullable CommitObject soundHead) {}
 
     private final KvStore store;
     private final HistoryCuts cuts;
@@ -132,10 +131,10 @@ final class RecordRepair {
     }
 
     /** Deletes objects that do not hash to their ids. New records may have the same ids, and some engines never write a blob twice. */
-    private void deleteGarbled(List<VerifyFault> faults) {
+    private void deleteGarbled(List<Verification.Fault> faults) {
         StoreMoment moment = store.moment();
         List<BlobId> ids = faults.stream()
-                .map(VerifyFault::object)
+                .map(Verification.Fault::object)
                 .filter(Objects::nonNull)
                 .map(BlobId::parse)
                 .toList();

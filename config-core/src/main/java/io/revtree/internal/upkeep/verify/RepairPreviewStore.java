@@ -2,8 +2,8 @@ package io.revtree.internal.upkeep.verify;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.RefSubscription;
 import io.revtree.store.Refs;
-import io.revtree.store.Registration;
 import io.revtree.store.StoreLimits;
 import io.revtree.store.StoreMoment;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ final class RepairPreviewStore implements KvStore {
     }
 
     @Override
-    public Registration watchRefs(String prefix, Consumer<String> hint) {
+    public RefSubscription watchRefs(String prefix, Consumer<String> hint) {
         return () -> {};
     }
 

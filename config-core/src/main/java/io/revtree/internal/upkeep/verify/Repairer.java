@@ -1,6 +1,5 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.Verification;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
@@ -11,6 +10,7 @@ import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;

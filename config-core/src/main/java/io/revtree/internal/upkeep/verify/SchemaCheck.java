@@ -1,9 +1,9 @@
 package io.revtree.internal.upkeep.verify;
 
-import io.revtree.CorruptObjectException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;

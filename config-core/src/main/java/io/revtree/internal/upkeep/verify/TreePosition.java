@@ -1,7 +1,7 @@
 package io.revtree.internal.upkeep.verify;
 
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,9 @@
 package io.revtree.internal.upkeep.verify;
 
 import io.revtree.ContentionException;
-import io.revtree.CorruptObjectException;
+import io.revtree.Maintenance.VerifyProgress;
 import io.revtree.NoTreeException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.Verification;
-import io.revtree.VerifyProgress;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.refs.CollectionEpochs;
 import io.revtree.internal.commit.refs.ExpiringRef;
@@ -18,6 +16,8 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.MetaRef;
 import io.revtree.internal.commit.repository.TreeCopier;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.prolly.ChunkRules;

@@ -2,6 +2,7 @@ package io.revtree.internal.util.thread;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Bounded retries with exponential backoff, for writes that lose to others. Pauses are random, so that writers that
@@ -51,9 +52,14 @@ public final class Retries {
      * park at once.
      */
     public static void rest(long nanos) {
+        rest(nanos, () -> false);
+    }
+
+    /** Sleeps as {@link #rest(long)} does, or until the thread is woken and finds a condition true. */
+    public static void rest(long nanos, BooleanSupplier isOver) {
         long until = SystemCalls.nanoTime() + nanos;
         for (long left = nanos;
-                left > 0 && !Thread.currentThread().isInterrupted();
+                left > 0 && !Thread.currentThread().isInterrupted() && !isOver.getAsBoolean();
                 left = until - SystemCalls.nanoTime()) {
             SystemCalls.parkNanos(Retries.class, left);
         }

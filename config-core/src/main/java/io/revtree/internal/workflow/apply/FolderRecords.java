@@ -2,7 +2,6 @@ package io.revtree.internal.workflow.apply;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.apply.FolderProtos.Application;
 import io.revtree.apply.FolderProtos.Content;
@@ -17,6 +16,7 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.records.Announcement;
 import io.revtree.internal.workflow.records.RecordIds;

@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.LimitExceededException;
 import io.revtree.deadline.DeadlineProtos.Entries;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.commit.branch.SharedRead;
@@ -9,7 +8,9 @@ import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.commit.repository.BoundedCalls;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.workflow.records.Announcement;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.records.SideTags;
@@ -82,7 +83,7 @@ final class DeadlineRecords {
     /** Returns false if no commit is unconfirmed. This reads no object. */
     boolean holdsAny() {
         long before = listingsWithTags.get();
-        listing.run();
+        listing.run(BoundedCalls.nanosLeft());
         return listingsWithTags.get() != before;
     }
 

@@ -3,7 +3,6 @@ package io.revtree.internal.workflow.deadline;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.deadline.DeadlineProtos.Entry;
@@ -11,6 +10,7 @@ import io.revtree.deadline.DeadlineProtos.Entry.State;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.records.RecordIds;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -89,12 +90,12 @@ final class DeadlineRequests implements Confirmations {
     }
 
     @Override
-    public DeadlineStatus status(@Nullable String revision) {
+    public DeadlineStatus status(@Nullable CharSequence revision) {
         return status(find(round(), revision));
     }
 
     @Override
-    public DeadlineStatus confirm(@Nullable String revision) {
+    public DeadlineStatus confirm(@Nullable CharSequence revision) {
         Entry entry = find(revision);
         Entry decided = present(entry, settler.confirm(entry, "confirmed by " + caller));
         if (decided.getState() == State.TAKING_BACK || decided.getState() == State.TAKEN_BACK) {
@@ -111,7 +112,7 @@ final class DeadlineRequests implements Confirmations {
     }
 
     @Override
-    public DeadlineStatus extend(@Nullable String revision, Duration more) {
+    public DeadlineStatus extend(@Nullable CharSequence revision, Duration more) {
         if (more.isNegative() || more.isZero()) {
             throw new IllegalArgumentException(
                     "a deadline can only be extended by a positive time, not by " + Deadline.text(more));
@@ -137,8 +138,9 @@ final class DeadlineRequests implements Confirmations {
     }
 
     @Override
-    public DeadlineStatus rollback(@Nullable String revision) {
+    public DeadlineStatus rollback(@Nullable CharSequence revision) {
         Entry entry = find(revision);
+        settler.refuseInFunction(entry);
         Entry decided = present(entry, settler.rollBack(entry, "rolled back by " + caller));
         if (decided.getState() == State.TAKING_BACK) {
             try {
@@ -193,7 +195,7 @@ final class DeadlineRequests implements Confirmations {
     }
 
     /** Returns a record to decide on. */
-    private Entry find(@Nullable String revision) {
+    private Entry find(@Nullable CharSequence revision) {
         Round round = round();
         Entry entry = find(round, revision);
         if (round.unreadable().contains(entry)) {
@@ -205,7 +207,8 @@ final class DeadlineRequests implements Confirmations {
         return entry;
     }
 
-    private Entry find(Round round, @Nullable String revision) {
+    private Entry find(Round round, @Nullable CharSequence named) {
+        String revision = Objects.toString(named, null);
         List<Entry> landed = visible(round.waiting());
         if (revision == null) {
             List<Entry> mine = landed.stream()

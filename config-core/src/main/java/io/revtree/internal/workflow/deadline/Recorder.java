@@ -1,10 +1,8 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.TransactionId;
-import io.revtree.UnreadableTreeException;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
@@ -20,6 +18,8 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.ProgramSchema;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;

@@ -310,4 +310,9 @@ final class Settler {
     private static String oneLine(String text) {
         return DeadlineRecords.line(String.join(" ", text.strip().lines().toList()), TEXT_CHARS_MAX);
     }
+
+    /** Refuses a rollback within the function of a transaction on the commit's branch, before it is recorded. */
+    void refuseInFunction(Entry entry) {
+        branches.refuseInFunction(entry.getBranch(), "a rollback");
+    }
 }

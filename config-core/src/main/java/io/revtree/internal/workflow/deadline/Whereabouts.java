@@ -1,6 +1,6 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.DeletedBranch;
+import io.revtree.Maintenance.DeletedBranch;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.HeadRef;

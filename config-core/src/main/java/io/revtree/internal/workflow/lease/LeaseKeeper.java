@@ -3,7 +3,7 @@ package io.revtree.internal.workflow.lease;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseRef.Sighting;
 import io.revtree.refs.RefProtos.Lease;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
@@ -121,7 +121,7 @@ public final class LeaseKeeper {
 
     private void run() {
         String holder = holder();
-        Registration hints = null;
+        RefSubscription hints = null;
         while (!stopping) {
             if (standsBack) {
                 leaveToOthers();

@@ -8,7 +8,7 @@ import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.refs.RefProtos.Lease;
 import io.revtree.store.KvStore;
-import io.revtree.store.Registration;
+import io.revtree.store.RefSubscription;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -147,7 +147,7 @@ public final class LeaseRef {
         return store.compareAndSetRef(ref, seen.bytes, next.build().toByteArray());
     }
 
-    Registration onHinted(Runnable callback) {
+    RefSubscription onHinted(Runnable callback) {
         return store.watchRefs(ref, hint -> callback.run());
     }
 

@@ -1,11 +1,11 @@
 package io.revtree.internal.workflow.proposal;
 
 import io.revtree.ConfigPath;
-import io.revtree.LimitExceededException;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.proposal.CommentProtos.CommentRecords;

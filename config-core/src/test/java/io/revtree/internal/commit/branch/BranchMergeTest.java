@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
-import io.revtree.NoCommonAncestorException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.CommitInfo;
@@ -17,6 +16,7 @@ import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.fault.NoCommonAncestorException;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.merge.ThreeWayMerge;

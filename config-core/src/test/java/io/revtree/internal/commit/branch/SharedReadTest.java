@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Timeout;
 class SharedReadTest {
 
     private final HoldingStore store = new HoldingStore();
-    private final ConfigRoot root = ConfigRoot.create(store, Voltha.getDefaultInstance());
+    private final ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Voltha.getDefaultInstance());
 
     /** Another process. */
-    private final ConfigRoot other = ConfigRoot.load(store, Voltha.getDefaultInstance());
+    private final ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance());
 
     /** Its rounds wait for each other however long the test takes. */
     private final SharedRead shared = new SharedRead(() -> store.readRef("heads/main"), TimeUnit.HOURS.toNanos(1));
@@ -119,7 +119,7 @@ class SharedReadTest {
     /** Starts a caller whose result is whether its thread is interrupted afterwards. */
     private Caller<Boolean> call() {
         return Caller.waitingIn(() -> {
-            shared.run();
+            shared.run(Long.MAX_VALUE);
             return Thread.currentThread().isInterrupted();
         });
     }

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Note;
@@ -90,7 +91,7 @@ class SideBranchTest {
         assertThat(open(store).commit(add("a")).keys(ADAPTERS)).containsExactly("a");
 
         assertThat(keys()).containsExactly("a");
-        assertThat(users.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(users).faults()).isEmpty();
     }
 
     @Test
@@ -147,7 +148,7 @@ class SideBranchTest {
         users.collectGarbage();
         assertThat(store.readBlobs(List.of(before.commit()))).isEmpty();
         assertThat(keys()).hasSize(SideBranch.COMMITS_MAX + 1);
-        assertThat(users.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(users).faults()).isEmpty();
     }
 
     @Test
@@ -163,7 +164,7 @@ class SideBranchTest {
                 add("own")));
 
         assertThat(keys()).containsExactly("own");
-        assertThat(users.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(users).faults()).isEmpty();
     }
 
     @Test
@@ -207,7 +208,7 @@ class SideBranchTest {
         open(slow).commit(add("a"));
 
         assertThat(keys()).containsExactly("a");
-        assertThat(users.verify().faults()).isEmpty();
+        assertThat(Maintenance.verify(users).faults()).isEmpty();
     }
 
     @Test

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.revtree.ConfigRoot;
-import io.revtree.CorruptObjectException;
-import io.revtree.InvalidNameException;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.UnreadableTreeException;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.InvalidNameException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;

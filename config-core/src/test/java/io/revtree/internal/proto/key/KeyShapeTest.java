@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.revtree.CorruptObjectException;
 import io.revtree.InvalidPathException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.TextFormat;
-import io.revtree.CorruptObjectException;
-import io.revtree.UnreadableTreeException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import io.revtree.internal.proto.descriptor.RootFileOption;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.option.OwnerAnnotations;

@@ -3,8 +3,8 @@ package io.revtree.internal.proto.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.revtree.CorruptObjectException;
-import io.revtree.UnreadableTreeException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.UnreadableTreeException;
 import org.junit.jupiter.api.Tag;
 
 /** Stored schemas of arbitrary bytes. */

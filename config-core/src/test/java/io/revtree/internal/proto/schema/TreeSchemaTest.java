@@ -2,7 +2,7 @@ package io.revtree.internal.proto.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.ChildField.Form;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;

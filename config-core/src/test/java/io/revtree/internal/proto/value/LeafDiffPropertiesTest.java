@@ -10,10 +10,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.FieldPath;
 import io.revtree.FieldValue;
-import io.revtree.LeafChange;
-import io.revtree.LeafChange.Kind;
 import io.revtree.Rounds;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.proto.value.ChangedLeaf.Kind;
 import io.revtree.sample.Gateways.Listener;
 import io.revtree.sample.Gateways.Match;
 import io.revtree.sample.Gateways.Route;
@@ -47,12 +47,12 @@ class LeafDiffPropertiesTest {
             Listener before = Listeners.withRoutes(routes);
             Listener after = Listeners.withRoutes(edited(routes, random, names));
 
-            List<LeafChange> leaves = schema.leaves(LeafDiffTest.change(before, after));
+            List<ChangedLeaf> leaves = Bridge.leaves(schema, LeafDiffTest.change(before, after));
 
             assertThat(new Replay(leaves).of(json(schema, before), "", ""))
                     .as("seed %d", seed)
                     .isEqualTo(json(schema, after));
-            for (LeafChange leaf : leaves) {
+            for (ChangedLeaf leaf : leaves) {
                 assertTypable(schema, before, leaf.before(), seed);
                 assertTypable(schema, after, leaf.after(), seed);
             }
@@ -111,11 +111,11 @@ class LeafDiffPropertiesTest {
     /** Applies leaves to JSON. It knows no alignment: elements that no leaf names fill the free positions in their old order. */
     private static final class Replay {
 
-        private final Map<String, LeafChange> byOldPointer = new HashMap<>();
+        private final Map<String, ChangedLeaf> byOldPointer = new HashMap<>();
         private final List<FieldValue> added = new ArrayList<>();
 
-        Replay(List<LeafChange> leaves) {
-            for (LeafChange leaf : leaves) {
+        Replay(List<ChangedLeaf> leaves) {
+            for (ChangedLeaf leaf : leaves) {
                 FieldValue before = leaf.before();
                 if (before == null) {
                     added.add(leaf.subject());
@@ -126,7 +126,7 @@ class LeafDiffPropertiesTest {
         }
 
         JsonElement of(JsonElement old, String oldPointer, String pointer) {
-            LeafChange leaf = byOldPointer.get(oldPointer);
+            ChangedLeaf leaf = byOldPointer.get(oldPointer);
             if (leaf != null && leaf.kind() == Kind.CHANGED) {
                 assertThat(leaf.subject().pointer()).isEqualTo(pointer);
                 return JsonParser.parseString(leaf.subject().json());
@@ -173,7 +173,7 @@ class LeafDiffPropertiesTest {
         }
 
         private @Nullable Kind kindAt(String oldPointer) {
-            LeafChange leaf = byOldPointer.get(oldPointer);
+            ChangedLeaf leaf = byOldPointer.get(oldPointer);
             return leaf == null ? null : leaf.kind();
         }
 

@@ -13,7 +13,6 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.FieldPath;
-import io.revtree.LeafChange;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -181,9 +180,9 @@ class LeafDiffTest {
         List<Route> after = new ArrayList<>(List.of(route("x")));
         before.forEach(route -> after.add(inCluster(route.getName(), "other")));
 
-        assertThat(SCHEMA.leaves(change(withRoutes(before), withRoutes(after))))
+        assertThat(Bridge.leaves(SCHEMA, change(withRoutes(before), withRoutes(after))))
                 .hasSize(10_001)
-                .filteredOn(leaf -> leaf.kind() != LeafChange.Kind.CHANGED)
+                .filteredOn(leaf -> leaf.kind() != ChangedLeaf.Kind.CHANGED)
                 .singleElement()
                 .satisfies(leaf -> assertThat(leaf.field()).hasToString(ROUTES + "[0]"));
     }

@@ -3,7 +3,7 @@ package io.revtree.internal.proto.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.revtree.internal.proto.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.revtree.CorruptObjectException;
-import io.revtree.LimitExceededException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;

@@ -3,7 +3,7 @@ package io.revtree.internal.tree.node;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;

@@ -3,7 +3,7 @@ package io.revtree.internal.tree.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 

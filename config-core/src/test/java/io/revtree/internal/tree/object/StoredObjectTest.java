@@ -3,7 +3,7 @@ package io.revtree.internal.tree.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;

@@ -11,13 +11,13 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
 import io.revtree.DuplicateKeyException;
 import io.revtree.InvalidPathException;
-import io.revtree.KeyChangeException;
-import io.revtree.LimitExceededException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.NotAContainerException;
 import io.revtree.PageRequest;
-import io.revtree.ReadOnlyFieldException;
 import io.revtree.TypeMismatchException;
+import io.revtree.internal.fault.KeyChangeException;
+import io.revtree.internal.fault.LimitExceededException;
+import io.revtree.internal.fault.NotAContainerException;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.node.Trees;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -214,14 +214,14 @@ class TreeTest {
 
         @Test
         void aPageStartsAfterAKeyThatNeedNotExist() {
-            assertThat(base.list(path("/adapters"), PageRequest.first(2), null))
+            assertThat(base.list(path("/adapters"), PageRequest.first(2), 0, null))
                     .containsExactly(adapter("0"), adapter("1"));
-            assertThat(base.list(path("/adapters"), PageRequest.after("1", 2), null))
+            assertThat(base.list(path("/adapters"), PageRequest.after("1", 2), 0, null))
                     .containsExactly(adapter("2"), adapter("3"));
-            assertThat(base.list(path("/adapters"), PageRequest.after("3x", 9), null))
+            assertThat(base.list(path("/adapters"), PageRequest.after("3x", 9), 0, null))
                     .containsExactly(adapter("4"));
             Tree draft = base.remove(path("/adapters/2")).add(path("/adapters"), adapter("11"));
-            assertThat(draft.list(path("/adapters"), PageRequest.after("1", 2), null))
+            assertThat(draft.list(path("/adapters"), PageRequest.after("1", 2), 0, null))
                     .containsExactly(adapter("11"), adapter("3"));
         }
 
@@ -252,7 +252,7 @@ class TreeTest {
                 assertThat(keys(tree, "/inventory/serials", null, "12")).containsExactly("12", "120");
                 assertThat(keys(tree, "/notes", null, "1")).containsExactly("1");
             }
-            assertThat(draft.list(path("/adapters"), PageRequest.first(1).beginningWith("ab"), null))
+            assertThat(draft.list(path("/adapters"), PageRequest.first(1).beginningWith("ab"), 0, null))
                     .containsExactly(adapter("ab"));
         }
 

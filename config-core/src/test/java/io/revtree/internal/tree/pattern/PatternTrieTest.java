@@ -1,9 +1,11 @@
 package io.revtree.internal.tree.pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
+import io.revtree.NodeNotFoundException;
 import io.revtree.sample.Device;
 import io.revtree.sample.Port;
 import io.revtree.sample.Voltha;
@@ -35,7 +37,7 @@ class PatternTrieTest {
                     device.addPorts(Port.newBuilder().setPortNo(port));
                 }
             }
-            root.put("/", tree.build());
+            root.replaceSubtree("/", tree.build());
             List<ConfigChange> all = root.diff("main~1", "main").changes();
             for (int i = 0; i < 200; i++) {
                 StringBuilder pattern = new StringBuilder();
@@ -44,7 +46,13 @@ class PatternTrieTest {
                     pattern.append('/').append(SEGMENTS.get(random.nextInt(SEGMENTS.size())));
                 }
                 List<String> found = new ArrayList<>();
-                root.find(pattern.toString()).forEach(node -> found.add(node.path()));
+                try {
+                    root.find(pattern.toString()).forEach(node -> found.add(node.path()));
+                } catch (NodeNotFoundException mistake) {
+                    assertThatThrownBy(() -> root.diff("main~1", "main").changes(pattern.toString()))
+                            .hasMessage(mistake.getMessage());
+                    continue;
+                }
                 assertThat(root.diff("main~1", "main").changes(pattern.toString()).stream()
                                 .map(ConfigChange::path))
                         .as("%s, seed %d", pattern, seed)

@@ -3,7 +3,7 @@ package io.revtree.internal.tree.prolly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.GoldenFile;

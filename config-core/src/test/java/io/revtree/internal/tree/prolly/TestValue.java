@@ -1,6 +1,6 @@
 package io.revtree.internal.tree.prolly;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;

@@ -3,7 +3,7 @@ package io.revtree.internal.upkeep.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.CommitId;
-import io.revtree.VerifyFault;
+import io.revtree.Verification;
 import io.revtree.store.BlobId;
 import org.junit.jupiter.api.Test;
 
@@ -37,16 +37,16 @@ class FaultSetsTest {
     void commitsAreStillCountedWhenNoMoreAreListed() {
         int faults = 150;
         for (int fault = 0; fault < faults; fault++) {
-            for (int i = 0; i <= VerifyFault.HARMED_MAX; i++) {
+            for (int i = 0; i <= Verification.Fault.HARMED_MAX; i++) {
                 sets.addUnreadable(sets.of(fault), commit(i));
             }
         }
         long listed = 0;
         for (int fault = 0; fault < faults; fault++) {
-            assertThat(sets.commits(fault).count()).isEqualTo(VerifyFault.HARMED_MAX + 1);
+            assertThat(sets.commits(fault).count()).isEqualTo(Verification.Fault.HARMED_MAX + 1);
             listed += sets.commits(fault).listed().size();
         }
-        assertThat(sets.commits(0).listed()).hasSize(VerifyFault.HARMED_MAX);
+        assertThat(sets.commits(0).listed()).hasSize(Verification.Fault.HARMED_MAX);
         assertThat(listed).isEqualTo(100_000);
         assertThat(sets.isCut()).isFalse();
     }

@@ -10,8 +10,9 @@ import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigBranch;
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
-import io.revtree.FolderException;
+import io.revtree.Maintenance;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.UnexpectedChangeException;
@@ -96,7 +97,7 @@ class FolderBasesTest extends Applying {
         assertThat(tags()).isEmpty();
         assertThat(root.folders().list()).isEmpty();
         assertThatThrownBy(this::plan).hasMessageContaining("--exact");
-        assertThatThrownBy(() -> root.folders().forget("config")).isInstanceOf(FolderException.class);
+        assertThatThrownBy(() -> root.folders().forget("config")).isInstanceOf(ConfigException.class);
     }
 
     @Test
@@ -351,7 +352,7 @@ class FolderBasesTest extends Applying {
         pruneAll();
 
         try (KvStore target = KvStores.open("memory:")) {
-            ConfigRoot.copy(store, target);
+            Maintenance.copy(store, target, progress -> {});
             try (ConfigRoot copy = ConfigRoot.load(target)) {
                 assertThat(plan(copy, PRUNE)).containsExactly("drift UPDATE " + A, "drift UPDATE " + B);
             }

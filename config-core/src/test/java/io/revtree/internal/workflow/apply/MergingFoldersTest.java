@@ -9,18 +9,18 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
-import io.revtree.FilePatterns;
-import io.revtree.FolderException;
 import io.revtree.InvalidPathException;
-import io.revtree.KeyChangeException;
 import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.ReadOnlyFieldException;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
+import io.revtree.internal.bridge.FilePatterns;
+import io.revtree.internal.fault.KeyChangeException;
+import io.revtree.internal.fault.ReadOnlyFieldException;
 import io.revtree.sample.Gateways.Chain;
 import io.revtree.sample.Gateways.Filter;
 import io.revtree.sample.Gateways.Gateway;
@@ -122,7 +122,8 @@ class MergingFoldersTest extends Applying {
         assertThat(plan()).containsExactly("REMOVE " + A + "/probes/p");
 
         export("/", PROBES);
-        files.put("/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
+        files.replaceSubtree(
+                "/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
         assertThatThrownBy(this::plan).hasMessageContaining("the files lack " + A + " above it");
         files.remove(A + "/probes/p");
         assertThat(plan()).containsExactly("listed " + A);
@@ -133,7 +134,8 @@ class MergingFoldersTest extends Applying {
         other.add(A + "/probes", probe("p"));
         export("/", PROBES);
         files.clear();
-        files.put("/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
+        files.replaceSubtree(
+                "/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
 
         assertThat(plan(root, new ApplyOptions(true, false, false))).containsExactly("listed " + A);
         assertThat(report().emptyPatterns()).containsExactly(PROBES);
@@ -162,9 +164,9 @@ class MergingFoldersTest extends Applying {
         assertThat(plan()).containsExactly("ADD " + C, "drift ADD " + B);
 
         edit(A, 2);
-        assertThatThrownBy(this::plan).isInstanceOf(FolderException.class).hasMessageContainingAll(A, "--exact");
+        assertThatThrownBy(this::plan).isInstanceOf(ConfigException.class).hasMessageContainingAll(A, "--exact");
         assertThatThrownBy(() -> prepare(root, PRUNE, MergeChoice.THEIRS).submit())
-                .isInstanceOf(FolderException.class);
+                .isInstanceOf(ConfigException.class);
         apply(EXACT);
 
         assertThat(port(A)).isEqualTo(2);
@@ -228,7 +230,8 @@ class MergingFoldersTest extends Applying {
         pruneAll();
         assertThat(plan()).containsExactly("drift LIST /spares");
 
-        files.put("/", Gateway.newBuilder().addSpares(listener("z", 1)).build());
+        files.replaceSubtree(
+                "/", Gateway.newBuilder().addSpares(listener("z", 1)).build());
         assertThat(plan()).containsExactly("conflict / spares");
         apply(EXACT);
         assertThat(other.refresh().list("/spares")).containsExactly(listener("z", 1));
@@ -286,7 +289,7 @@ class MergingFoldersTest extends Applying {
             assertThat(plan(site, PRUNE)).containsExactly("listed /limits");
             assertThat(plan(site, new ApplyOptions(true, false, true))).containsExactly("REMOVE /limits");
 
-            files.put("/", own.toBuilder().setName("bergen").build());
+            files.replaceSubtree("/", own.toBuilder().setName("bergen").build());
             assertThatThrownBy(prepare(site.with(CommitOptions.standard().strict()))::submit)
                     .isInstanceOf(ReadOnlyFieldException.class);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
-import io.revtree.FolderException;
+import io.revtree.ConfigException;
 import io.revtree.MergeChoice;
 import io.revtree.Retention;
 import io.revtree.folder.ApplyOptions;
@@ -34,7 +34,7 @@ class UncertainBasesTest extends Applying {
 
     private void assertRefused(Folder folder, String... words) {
         assertThatThrownBy(prepare(folder)::submit)
-                .isInstanceOf(FolderException.class)
+                .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(words);
     }
 

@@ -3,7 +3,7 @@ package io.revtree.reconciler.internal.agent;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.workflow.reconciler.call.CallEnding;
 import io.revtree.internal.workflow.reconciler.edit.AgentAssignment;

@@ -2,8 +2,8 @@ package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;

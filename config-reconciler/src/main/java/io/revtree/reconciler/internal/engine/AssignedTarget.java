@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigView;
+import io.revtree.NodePath;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.input.Read;
 import io.revtree.reconciler.Target;
@@ -18,7 +20,7 @@ public final class AssignedTarget<M extends Message> implements Target<M> {
     private final Class<M> type;
     private final @Nullable Consumer<ByteString> revealed;
     private final @Nullable M wanted;
-    private final ConfigView view;
+    private final RecordingView view;
 
     private volatile @Nullable RuntimeException unrecorded;
     private volatile boolean hasEnded;
@@ -84,6 +86,11 @@ public final class AssignedTarget<M extends Message> implements Target<M> {
     @Override
     public String path() {
         return assignment.programPath().toString();
+    }
+
+    @Override
+    public NodePath<M> node() {
+        return Bridge.CORE.typedPath(view.wrapped(), assignment.programPath(), type);
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.revtree.reconciler.internal.engine;
 
-import io.revtree.CollectOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
+import io.revtree.Maintenance;
+import io.revtree.Maintenance.CollectOptions;
 import io.revtree.NodeNotFoundException;
-import io.revtree.ReconcilerException;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
@@ -314,7 +315,8 @@ public final class Engine {
 
     private void collectGarbage() {
         try {
-            var _ = root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(COLLECTED_PER_SECOND_MAX));
+            var _ = Maintenance.collectGarbage(
+                    root, CollectOptions.standard().withObjectsPerSecondMax(COLLECTED_PER_SECOND_MAX));
         } catch (RuntimeException e) {
             if (!isStopping) {
                 LOG.warn("Reconciler {} could not collect garbage: {}", ledger.name(), e.toString());

@@ -1,13 +1,17 @@
 package io.revtree.reconciler.internal.engine;
 
 import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
+import io.revtree.ContainerPath;
 import io.revtree.FieldValue;
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.WrappingView;
 import io.revtree.internal.workflow.reconciler.input.Read;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -129,5 +133,14 @@ final class RecordingView implements WrappingView {
     @Override
     public Stream<FoundNode> find(String pattern) {
         return after(Read.find(pattern)).find(pattern);
+    }
+
+    /** Any child may get the value, so this counts as a read of all. */
+    @Override
+    public <M extends Message> Optional<M> findBy(ContainerPath<M> container, String field, Object value) {
+        String children = Bridge.CORE.checked(view, container);
+        boolean isOwnEnough = !field.contains(".") && !container.equals(container.deep());
+        return after(Read.content(ConfigPath.parse(children).above().toString(), isOwnEnough ? 0 : -1))
+                .findBy(container, field, value);
     }
 }

@@ -15,6 +15,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ConflictChoices;
+import io.revtree.Maintenance;
 import io.revtree.MergeChoice;
 import io.revtree.Registration;
 import io.revtree.Retention;
@@ -48,7 +49,7 @@ public final class SampleProgram {
             edit(root);
             replaceRack(root);
         }
-        ConfigRoot.compress(store, true);
+        Maintenance.compress(store, true);
         try (ConfigRoot root = open(store, clock)) {
             merge(root);
             takeBack(root);

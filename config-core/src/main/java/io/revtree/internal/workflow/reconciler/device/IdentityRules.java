@@ -3,7 +3,7 @@ package io.revtree.internal.workflow.reconciler.device;
 import com.google.protobuf.ByteString;
 import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.TargetListing;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;

@@ -2,14 +2,14 @@ package io.revtree.internal.workflow.reconciler.due;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.InvalidPathException;
-import io.revtree.LimitExceededException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Reference;
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -51,6 +51,11 @@ public final class CommitState {
     private final @Nullable EffectiveTree effective;
     private final Tree tree;
     private final long birth;
+    private final IgnoredFields ignored;
+
+    /** The tree from which digests are taken. */
+    private final Tree compared;
+
     private final Map<Read, ByteString> reads = new ConcurrentHashMap<>();
 
     /**
@@ -64,17 +69,38 @@ public final class CommitState {
     /** Creates a state that inherits by other rules than those of its commit's schema; for null, it inherits nothing. */
     public CommitState(
             Repository repository, CommitObject commit, Tree own, long birth, @Nullable EffectiveTree effective) {
+        this(repository, commit, own, birth, effective, IgnoredFields.NONE);
+    }
+
+    private CommitState(
+            Repository repository,
+            CommitObject commit,
+            Tree own,
+            long birth,
+            @Nullable EffectiveTree effective,
+            IgnoredFields ignored) {
         this.repository = repository;
         this.birth = birth;
         this.commit = commit;
         this.own = own;
         this.effective = effective;
         this.tree = effective == null ? own : effective.view(own);
+        this.ignored = ignored;
+        this.compared = ignored.removedFrom(tree);
+    }
+
+    /** Returns this state with digests that leave some fields out. The states that are derived from it do so too. */
+    public CommitState ignoring(IgnoredFields fields) {
+        return fields.equals(ignored) ? this : new CommitState(repository, commit, own, birth, effective, fields);
+    }
+
+    public IgnoredFields ignored() {
+        return ignored;
     }
 
     /** Returns this state without inherited values. Its tree is hashed. */
     public CommitState own() {
-        return effective == null ? this : new CommitState(repository, commit, own, birth, null);
+        return effective == null ? this : new CommitState(repository, commit, own, birth, null, ignored);
     }
 
     /** Returns this state, inheriting by the schema of an earlier one. After an upgrade of the schema, the two then differ only in their sealing. */
@@ -84,7 +110,8 @@ public final class CommitState {
                 commit,
                 own,
                 birth,
-                repository.effective(earlier.commit.schema(), commit.schema(), own, own));
+                repository.effective(earlier.commit.schema(), commit.schema(), own, own),
+                ignored);
     }
 
     /** Returns the node at a path with its layers; null if it does not exist, or its type has none. */
@@ -119,7 +146,7 @@ public final class CommitState {
 
     /** Returns the state of an ancestor, with the types of this one. */
     public CommitState ancestor(CommitObject older) {
-        return new CommitState(repository, older, repository.ancestor(older, tree), birth);
+        return new CommitState(repository, older, repository.ancestor(older, tree), birth).ignoring(ignored);
     }
 
     /** Returns whether this is the commit of a cursor or descends from it, so that their sequences can be compared. */
@@ -157,7 +184,7 @@ public final class CommitState {
     public ByteString digest(String target) {
         return unlessDamaged(
                 () -> {
-                    Node node = tree.find(ConfigPath.parse(target));
+                    Node node = compared.find(ConfigPath.parse(target));
                     return node == null
                             ? Read.ABSENT
                             : ByteString.copyFrom(node.hash().id().toBytes());
@@ -197,7 +224,7 @@ public final class CommitState {
         }
         ByteString digest = reads.get(read);
         if (digest == null) {
-            digest = read.digest(tree);
+            digest = read.digest(compared);
             if (reads.size() >= READS_KEPT_MAX) {
                 reads.clear();
             }
@@ -309,7 +336,8 @@ public final class CommitState {
         Tree given = older.effective == null
                 ? earlier
                 : older.effective.view(earlier).hash();
-        return new CommitState(repository, commit, conversion.at(given, path, like, effect -> {}), birth, null);
+        return new CommitState(
+                repository, commit, conversion.at(given, path, like, effect -> {}), birth, null, ignored);
     }
 
     /** Returns a recorded {@link #content} of a target as a driver may get it: without the values that migrations have dropped since. */

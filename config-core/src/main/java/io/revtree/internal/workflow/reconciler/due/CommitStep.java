@@ -21,7 +21,7 @@ public record CommitStep(CommitState before, CommitState after) {
 
     /** Returns the targets of {@link #madeDue}, and perhaps others whose nodes turn out to be equal. It does not read their nodes. */
     public Set<String> affected(LedgerRecords records) {
-        return targets(records, path -> true, ReaderIndex.Filter.CURRENT);
+        return seenBy(records).targets(records, path -> true, ReaderIndex.Filter.CURRENT);
     }
 
     /**
@@ -30,7 +30,13 @@ public record CommitStep(CommitState before, CommitState after) {
      * @param counts selects the entries in the index of readers
      */
     public Set<String> madeDue(LedgerRecords records, ReaderIndex.Filter counts) {
-        return targets(records, this::changesNode, counts);
+        CommitStep seen = seenBy(records);
+        return seen.targets(records, seen::changesNode, counts);
+    }
+
+    private CommitStep seenBy(LedgerRecords records) {
+        IgnoredFields ignored = IgnoredFields.of(records.settings());
+        return new CommitStep(before.ignoring(ignored), after.ignoring(ignored));
     }
 
     private Set<String> targets(LedgerRecords records, Predicate<String> differs, ReaderIndex.Filter counts) {

@@ -2,10 +2,10 @@ package io.revtree.internal.workflow.reconciler.due;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.walk.Moves;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.store.BlobId;

@@ -104,7 +104,7 @@ public final class ResealedAncestors {
         Tree sealed = merger().carried(headTree, restored);
         EffectiveTree effective =
                 repository.effective(older.commit().schema(), head.commit().schema(), sealed, /* stored= */ headTree);
-        return new CommitState(repository, older.commit(), sealed, older.birth(), effective);
+        return new CommitState(repository, older.commit(), sealed, older.birth(), effective).ignoring(head.ignored());
     }
 
     /** Returns a tree in which a layer has the own fields that it had in an older tree. A removed layer returns with its parents. */

@@ -1,10 +1,10 @@
 package io.revtree.internal.workflow.reconciler.due;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

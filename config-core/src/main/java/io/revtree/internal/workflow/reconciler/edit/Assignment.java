@@ -5,13 +5,13 @@ import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
-import io.revtree.LimitExceededException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.SecretException;
 import io.revtree.internal.check.secrets.DriverSecrets;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.commit.repository.ProgramFit;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.LimitExceededException;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.NodeSet;
@@ -336,6 +336,19 @@ public final class Assignment {
 
     CommitState state() {
         return state;
+    }
+
+    /** Returns the digests that the input of this call has at the commit of a call, which may be this one. */
+    public List<ByteString> digestsAt(Assignment other) {
+        return digestsIn(other.state);
+    }
+
+    /** Returns the digests that the target, and what this call has read, have in a state. */
+    public List<ByteString> digestsIn(CommitState other) {
+        return Stream.concat(
+                        Stream.of(other.digest(path)),
+                        reads.keySet().stream().map(read -> other.digest(new Read(read))))
+                .toList();
     }
 
     ByteString content() {

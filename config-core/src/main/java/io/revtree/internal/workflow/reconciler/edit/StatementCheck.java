@@ -1,9 +1,9 @@
 package io.revtree.internal.workflow.reconciler.edit;
 
 import com.google.protobuf.ByteString;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.call.CallEnding;
 import io.revtree.internal.workflow.reconciler.settings.StoredSettings;

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
-import io.revtree.NotAContainerException;
+import io.revtree.internal.fault.NotAContainerException;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.object.Envelope;

@@ -1,6 +1,6 @@
 package io.revtree.internal.workflow.reconciler.input;
 
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.tree.diff.DiffScope;
 import io.revtree.internal.tree.diff.PatternScope;

@@ -2,9 +2,7 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
-import io.revtree.ReconcilerException;
 import io.revtree.Registration;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
@@ -15,10 +13,13 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.due.Alarms;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.due.IgnoredFields;
 import io.revtree.internal.workflow.reconciler.due.MoveHistory;
 import io.revtree.internal.workflow.reconciler.edit.AgentAssignment;
 import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;
@@ -289,7 +290,10 @@ public final class Ledger {
             }
             CallState.Fetched fetched = call.fetched();
             CommitState state = fetched == null ? null : stateOf(fetched);
-            return state == null ? null : AgentAssignment.ofFetched(context(), records, row, call, state);
+            return state == null
+                    ? null
+                    : AgentAssignment.ofFetched(
+                            context(), records, row, call, state.ignoring(IgnoredFields.of(records.settings())));
         });
     }
 
@@ -344,6 +348,8 @@ public final class Ledger {
                 && !state.continues(records.position().cursor())) {
             state = stateOf(refresh());
         }
+        state = state.ignoring(IgnoredFields.of(records.settings()));
+        recent.put(state.commit().id(), state);
         return LedgerEdit.begin(context(), records, state, merges, branches.deadlines(), recent::get);
     }
 

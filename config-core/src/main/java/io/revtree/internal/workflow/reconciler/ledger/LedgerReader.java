@@ -1,10 +1,10 @@
 package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.internal.workflow.reconciler.device.IdentityField;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.due.IgnoredFields;
 import io.revtree.internal.workflow.reconciler.due.KindField;
 import io.revtree.internal.workflow.reconciler.due.WaveField;
 import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;
@@ -14,6 +15,7 @@ import io.revtree.internal.workflow.reconciler.settings.OptionList;
 import io.revtree.internal.workflow.reconciler.settings.StoredSettings;
 import io.revtree.internal.workflow.reconciler.settings.WavePolicy;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +32,7 @@ record LedgerRegistration(Ledger ledger) {
         if (options.hasIdentity()) {
             IdentityField.check(options.identity(), pattern, head.nextSchema());
         }
+        IgnoredFields.check(options.ignored(), pattern, head.nextSchema().root());
         var _ = new KindField(waves.canaryPer(), pattern, head);
         if (CallWindow.parse(waves.window()).looksEmpty()) {
             LOG.warn(
@@ -70,7 +73,11 @@ record LedgerRegistration(Ledger ledger) {
             if (agents != null) {
                 describeAgents(records, agents, isNew && hadLease);
             }
+            List<String> ignoredBefore = records.settings().ignored();
             records.changeSettings(options.mergeInto(records.settings(), ledger.name()));
+            if (!isNew && !records.settings().ignored().equals(ignoredBefore)) {
+                records.position().setIncomplete(true); // any digest may differ now, so all targets are compared
+            }
             if (!isNew) {
                 // The reads of an instance are stored only when it works, and can be compared only if the last ones are
                 // known.

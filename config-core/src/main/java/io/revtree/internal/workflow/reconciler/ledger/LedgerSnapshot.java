@@ -1,11 +1,13 @@
 package io.revtree.internal.workflow.reconciler.ledger;
 
+import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
 import io.revtree.internal.workflow.reconciler.call.SoakedWave;
 import io.revtree.internal.workflow.reconciler.device.CallGate;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.report.PauseText;
 import io.revtree.internal.workflow.reconciler.report.RolloutReport;
 import io.revtree.internal.workflow.reconciler.rollout.WaveProgress;
@@ -161,7 +163,7 @@ public final class LedgerSnapshot {
      * Passes on the targets that differ from an earlier snapshot, or all for null. The entry is null for a target that needs no call, is
      * held, or waits for the removal of its old path.
      *
-     * @throws io.revtree.CorruptObjectException if the earlier state has been collected
+     * @throws io.revtree.internal.fault.CorruptObjectException if the earlier state has been collected
      */
     public void changesSince(@Nullable LedgerSnapshot earlier, BiConsumer<String, @Nullable Entry> changes) {
         records.targets().changesSince(earlier == null ? null : earlier.records.targets(), (old, row) -> {
@@ -206,5 +208,10 @@ public final class LedgerSnapshot {
                 open == null ? Duration.ZERO : open.timeout(),
                 row.isUrgent(),
                 row.permit().isFree());
+    }
+
+    /** Returns the digests that the input of a call has at the head. */
+    public List<ByteString> digestsOf(Assignment call) {
+        return call.digestsIn(head());
     }
 }

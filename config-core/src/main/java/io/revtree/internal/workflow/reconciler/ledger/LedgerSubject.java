@@ -1,7 +1,7 @@
 package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.settings.StoredSettings;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 

@@ -2,11 +2,11 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.MigrationCheck;

@@ -2,7 +2,7 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigPath;
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;

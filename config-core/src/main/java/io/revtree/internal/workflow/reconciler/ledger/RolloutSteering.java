@@ -2,11 +2,11 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
 import io.revtree.PrunedRevisionException;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.device.CallGate;
 import io.revtree.internal.workflow.reconciler.device.PendingMoves;
 import io.revtree.internal.workflow.reconciler.device.TargetPresence;

@@ -1,7 +1,7 @@
 package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;

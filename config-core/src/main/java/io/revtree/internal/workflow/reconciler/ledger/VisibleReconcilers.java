@@ -3,8 +3,6 @@ package io.revtree.internal.workflow.reconciler.ledger;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
-import io.revtree.CorruptObjectException;
-import io.revtree.ReconcilerException;
 import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.Fleet;
 import io.revtree.internal.bridge.FleetQuery;
@@ -16,6 +14,8 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
@@ -146,10 +146,13 @@ public record VisibleReconcilers(
     }
 
     @Override
-    public List<Arrival> arrivals(String name, List<String> revisions) {
+    public List<Arrival> arrivals(String name, List<? extends CharSequence> revisions) {
         LedgerReader reader = ledgers.reader(name);
         // They are resolved first, so that the head of the report is not older.
-        List<CommitObject> commits = revisions.stream().map(repository::find).toList();
+        List<CommitObject> commits = revisions.stream()
+                .map(CharSequence::toString)
+                .map(repository::find)
+                .toList();
         return reader.ask((report, holder) ->
                 shown(report).arrivals().of(repository, commits, this::isShown, branches.deadlines()));
     }

@@ -1,11 +1,11 @@
 package io.revtree.internal.workflow.reconciler.report;
 
 import io.revtree.CommitId;
-import io.revtree.CorruptObjectException;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;

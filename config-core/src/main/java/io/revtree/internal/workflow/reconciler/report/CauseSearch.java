@@ -1,8 +1,8 @@
 package io.revtree.internal.workflow.reconciler.report;
 
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;

@@ -2,7 +2,7 @@ package io.revtree.internal.workflow.reconciler.report;
 
 import io.revtree.ConfigPath;
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.device.CallGate;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;

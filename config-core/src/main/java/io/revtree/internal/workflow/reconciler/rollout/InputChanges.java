@@ -2,8 +2,8 @@ package io.revtree.internal.workflow.reconciler.rollout;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
@@ -85,9 +85,13 @@ final class InputChanges {
 
     private List<Change> fields(ByteString earlier) {
         NodeType type = head.typeAt(path);
-        return new PlaceDiff(
+        List<Change> all = new PlaceDiff(
                         type, type.parse(earlier.toByteArray()), head.tree().read(ConfigPath.parse(path), -1))
                 .changes();
+        List<Change> counted = all.stream()
+                .filter(change -> !head.ignored().cover(change.place()))
+                .toList();
+        return counted.isEmpty() ? all : counted; // the digests differ, as after a change of the ignored fields
     }
 
     /**

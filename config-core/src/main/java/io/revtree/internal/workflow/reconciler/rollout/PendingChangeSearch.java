@@ -2,9 +2,9 @@ package io.revtree.internal.workflow.reconciler.rollout;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.InvalidPathException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.KindField;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;

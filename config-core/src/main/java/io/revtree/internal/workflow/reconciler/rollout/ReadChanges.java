@@ -1,8 +1,8 @@
 package io.revtree.internal.workflow.reconciler.rollout;
 
 import io.revtree.ConfigPath;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Timeline;

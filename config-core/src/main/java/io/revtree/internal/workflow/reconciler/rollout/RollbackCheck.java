@@ -1,9 +1,9 @@
 package io.revtree.internal.workflow.reconciler.rollout;
 
 import com.google.protobuf.ByteString;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.branch.DeadlineGuard;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;

@@ -1,8 +1,8 @@
 package io.revtree.internal.workflow.reconciler.rollout;
 
 import com.google.protobuf.ByteString;
-import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.device.PendingMoves;
 import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.CommitState;

@@ -1,12 +1,13 @@
 package io.revtree.internal.workflow.reconciler.settings;
 
 import io.revtree.FaultKind;
-import io.revtree.ReconcilerException;
+import io.revtree.internal.fault.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.plan.WaveSizes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +20,9 @@ public final class InstanceOptions {
             new WavePolicy("", "", "", 0, false, 0, TimeUnit.MINUTES.toMicros(10), "");
 
     /** The options of an instance that follows the stored settings. */
-    public static final InstanceOptions STORED = new InstanceOptions(DEFAULTS, false, "", null, null);
+    public static final InstanceOptions STORED = new InstanceOptions(DEFAULTS, false, "", null, null, null);
 
-    /** The value of {@code --waves} and {@code --identity} that removes the stored one. An empty value follows it. */
+    /** The value of {@code --waves}, {@code --identity} and {@code --ignoring} that removes the stored one. An empty value follows it. */
     private static final String NONE = "none";
 
     /** The options of a driver that the command line runs. */
@@ -30,6 +31,10 @@ public final class InstanceOptions {
     private final WavePolicy policy;
     private final boolean excusesAbsent;
     private final String identity;
+
+    /** Null to follow the stored fields. */
+    private final @Nullable List<String> ignored;
+
     private final @Nullable Program program;
 
     /** Null to follow the stored form. */
@@ -39,33 +44,50 @@ public final class InstanceOptions {
             WavePolicy policy,
             boolean excusesAbsent,
             String identity,
+            @Nullable List<String> ignored,
             @Nullable Program program,
             @Nullable Boolean isNative) {
         this.policy = policy;
         this.excusesAbsent = excusesAbsent;
         this.identity = identity;
+        this.ignored = ignored;
         this.program = program;
         this.isNative = isNative;
     }
 
     private InstanceOptions with(WavePolicy other) {
-        return new InstanceOptions(other, excusesAbsent, identity, program, isNative);
+        return new InstanceOptions(other, excusesAbsent, identity, ignored, program, isNative);
     }
 
     public InstanceOptions excusingAbsent(boolean excuses) {
-        return new InstanceOptions(policy, excuses, identity, program, isNative);
+        return new InstanceOptions(policy, excuses, identity, ignored, program, isNative);
     }
 
     public InstanceOptions withIdentity(String field) {
-        return new InstanceOptions(policy, excusesAbsent, filled("the field", field), program, isNative);
+        return new InstanceOptions(policy, excusesAbsent, filled("the field", field), ignored, program, isNative);
+    }
+
+    /** Adds fields that make no target due. */
+    public InstanceOptions ignoring(List<String> fields) {
+        List<String> all = Stream.concat(ignored().stream(), fields.stream().map(field -> filled("the field", field)))
+                .distinct()
+                .sorted()
+                .toList();
+        return new InstanceOptions(
+                policy, excusesAbsent, identity, all.equals(List.of(NONE)) ? List.of() : all, program, isNative);
+    }
+
+    /** Returns the fields of {@code --ignoring}; none if the stored ones hold. */
+    public List<String> ignored() {
+        return Objects.requireNonNullElse(ignored, List.of());
     }
 
     public InstanceOptions withProgram(DeclaredReads reads, List<String> safeguards) {
-        return new InstanceOptions(policy, excusesAbsent, identity, new Program(reads, safeguards), isNative);
+        return new InstanceOptions(policy, excusesAbsent, identity, ignored, new Program(reads, safeguards), isNative);
     }
 
     public InstanceOptions withNativeForm(boolean isOn) {
-        return new InstanceOptions(policy, excusesAbsent, identity, program, isOn);
+        return new InstanceOptions(policy, excusesAbsent, identity, ignored, program, isOn);
     }
 
     public InstanceOptions withWaves(String sizes) {
@@ -164,6 +186,7 @@ public final class InstanceOptions {
                 followsWaves ? stored.waves() : waves(),
                 excusesAbsent || (followsWaves && stored.excusesAbsent()),
                 decidesIdentity() ? identity() : stored.identity(),
+                Objects.requireNonNullElse(ignored, stored.ignored()),
                 Objects.requireNonNullElse(isNative, stored.isNativeForm()),
                 program == null ? List.of() : program.safeguards);
         if (followsWaves && stored.waves().hasCheck()) {

@@ -41,6 +41,7 @@ public final class OptionList {
         all.driver = all.options.remove(DRIVER);
         all.flag("--native", settings.isNativeForm());
         all.value("--identity", settings.identity());
+        all.value("--ignoring", String.join(",", settings.ignored()));
         if (agents != null) {
             all.addLimits(agents.settings());
         }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param agents null if the instances have a driver
  * @param waves {@link WavePolicy#NONE} without waves
  * @param identity the field by which the driver finds a device; empty for none
+ * @param ignored the fields that make no target due, sorted
  * @param isNativeForm whether programs are to get their input in the native form
  * @param safeguards the options for drift, absence and brakes with which the command line was last started. They are only shown
  */
@@ -24,6 +25,7 @@ public record StoredSettings(
         WavePolicy waves,
         boolean excusesAbsent,
         String identity,
+        List<String> ignored,
         boolean isNativeForm,
         List<String> safeguards) {
 
@@ -60,10 +62,11 @@ public record StoredSettings(
 
     public StoredSettings withTargets(String otherPattern, String otherBranch) {
         return new StoredSettings(
-                otherPattern, otherBranch, agents, waves, excusesAbsent, identity, isNativeForm, safeguards);
+                otherPattern, otherBranch, agents, waves, excusesAbsent, identity, ignored, isNativeForm, safeguards);
     }
 
     public StoredSettings withAgents(ForAgents other) {
-        return new StoredSettings(pattern, branch, other, waves, excusesAbsent, identity, isNativeForm, safeguards);
+        return new StoredSettings(
+                pattern, branch, other, waves, excusesAbsent, identity, ignored, isNativeForm, safeguards);
     }
 }

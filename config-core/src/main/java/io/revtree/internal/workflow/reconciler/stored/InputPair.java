@@ -2,7 +2,7 @@ package io.revtree.internal.workflow.reconciler.stored;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.revtree.CorruptObjectException;
+import io.revtree.internal.fault.CorruptObjectException;
 import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.ledger.LedgerProtos.Applied;
 import io.revtree.ledger.LedgerProtos.Inputs;

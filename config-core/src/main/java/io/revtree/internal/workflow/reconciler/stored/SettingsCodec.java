@@ -38,6 +38,7 @@ final class SettingsCodec {
                         policy.getWindow()),
                 header.getExcusesAbsent(),
                 header.getIdentity(),
+                List.copyOf(header.getIgnoredList()),
                 header.getNativeForm(),
                 List.copyOf(header.getSafeguardsList()));
     }
@@ -71,6 +72,8 @@ final class SettingsCodec {
                 .setBranch(settings.branch())
                 .setExcusesAbsent(settings.excusesAbsent())
                 .setIdentity(settings.identity())
+                .clearIgnored()
+                .addAllIgnored(settings.ignored())
                 .setNativeForm(settings.isNativeForm())
                 .clearSafeguards()
                 .addAllSafeguards(settings.safeguards());
