@@ -92,7 +92,7 @@ public class FleetCounts extends SideBySide {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         String token = tokens.add(caller, caller.equals("admin") ? Role.ADMIN : Role.READ);
         Path access = Files.writeString(folder.resolve("access.yaml"), ACCESS);
-        try (ConfigRoot root = ConfigRoot.builder(filled()).load();
+        try (ConfigRoot root = ConfigRoot.builder(filled()).follow(false).load();
                 RevtreeServer server = RevtreeServer.builder(root)
                         .tokens(tokens)
                         .access(AccessFile.open(access, root))
@@ -135,7 +135,7 @@ public class FleetCounts extends SideBySide {
                 routers.addRouters(Router.newBuilder().setName("r" + i).setRole("role" + i % ROLES));
             }
         }
-        try (ConfigRoot root = ConfigRoot.create(store, tree.build());
+        try (ConfigRoot root = ConfigRoot.builder(store).follow(false).create(tree.build());
                 Reconciler push = Reconciler.builder(root, "push", "/districts/*/routers/*", Router.class)
                         .concurrency(256)
                         .collectGarbage(false)

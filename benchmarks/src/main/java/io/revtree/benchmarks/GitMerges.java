@@ -82,7 +82,8 @@ public final class GitMerges {
                         ConfigRoot.builder(store, schema).create(DynamicMessage.getDefaultInstance(schema.root()))) {
             GitMerges merges = new GitMerges(schema, root, Files.createTempDirectory("git-merges"));
             for (String file : List.of(arguments).subList(2, arguments.length)) {
-                root.put("/", merges.codec.read(new YamlText(Files.readString(Path.of(file))), schema.root()));
+                root.replaceSubtree(
+                        "/", merges.codec.read(new YamlText(Files.readString(Path.of(file))), schema.root()));
                 Message base = root.get("/", -1);
                 for (int i = 0; i < TRIALS; i++) {
                     merges.compare(base);
@@ -174,10 +175,10 @@ public final class GitMerges {
     }
 
     private Verdict byRevtree(Message base, Message ours, Message theirs, List<JsonElement> meant) {
-        root.put("/", base);
+        root.replaceSubtree("/", base);
         try (ConfigTransaction transaction = root.begin()) {
-            transaction.put("/", theirs);
-            root.put("/", ours);
+            transaction.replaceSubtree("/", theirs);
+            root.replaceSubtree("/", ours);
             List<Conflict> conflicts = transaction.rebase("main", conflict -> MergeChoice.LEAVE);
             return conflicts.isEmpty() ? verdict(transaction.get("/", -1), meant) : Verdict.CONFLICT;
         }

@@ -241,7 +241,7 @@ public class GrantedCalls extends SideBySide {
     }
 
     private void write(AtomicBoolean goesOn) {
-        try (ConfigRoot other = ConfigRoot.load(fresh.store(), Fleet.getDefaultInstance())) {
+        try (ConfigRoot other = ConfigRoot.builder(fresh.store()).follow(false).load(Fleet.getDefaultInstance())) {
             for (long i = 0; goesOn.get(); i++) {
                 update(other, ungranted(i));
                 LockSupport.parkNanos(WRITER_PAUSE_NANOS);
@@ -274,7 +274,7 @@ public class GrantedCalls extends SideBySide {
     private void measure(Costs costs, String path, String entry) throws IOException, InterruptedException {
         for (int turn = 0; turn < 2; turn++) {
             CountedReads store = new CountedReads(fresh.store());
-            try (ConfigRoot cold = ConfigRoot.load(store, Fleet.getDefaultInstance());
+            try (ConfigRoot cold = ConfigRoot.builder(store).follow(false).load(Fleet.getDefaultInstance());
                     RevtreeServer server = serve(cold)) {
                 store.objects.set(0);
                 costs.firstMillis = millisForEntries(server, path, entry);

@@ -153,7 +153,7 @@ public class LongHistory extends SideBySide {
     }
 
     private void count(KvStore store, Answers answers) {
-        try (ConfigRoot writer = ConfigRoot.load(store, Fleet.getDefaultInstance())) {
+        try (ConfigRoot writer = ConfigRoot.builder(store).follow(false).load(Fleet.getDefaultInstance())) {
             for (int more = 0; more < SPAN; more++) {
                 boolean isCounted = writer.head().commit().sequence() % SPAN % COUNTED_EVERY == 0;
                 for (int node : isCounted ? new int[] {UNCHANGED, CHANGED} : new int[0]) {
@@ -175,7 +175,7 @@ public class LongHistory extends SideBySide {
 
     private static int calls(KvStore store, Consumer<ConfigRoot> question) {
         DelayingStore counting = new DelayingStore(store, 0);
-        try (ConfigRoot root = ConfigRoot.load(counting, Fleet.getDefaultInstance())) {
+        try (ConfigRoot root = ConfigRoot.builder(counting).follow(false).load(Fleet.getDefaultInstance())) {
             question.accept(root);
         }
         return counting.calls();

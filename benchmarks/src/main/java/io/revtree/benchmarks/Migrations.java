@@ -124,7 +124,7 @@ public class Migrations extends SideBySide {
         results.commitRatio = commitRatio(); // it also warms up
         try (FreshStore fresh = FreshStore.open(store)) {
             KvStore tree = fresh.store();
-            try (ConfigRoot root = ConfigRoot.create(tree, Depot.getDefaultInstance())) {
+            try (ConfigRoot root = ConfigRoot.builder(tree).follow(false).create(Depot.getDefaultInstance())) {
                 results.importMillis = millis(() -> add(root, children));
                 edit(root.branch("old", "main"), 10);
             }
@@ -136,10 +136,10 @@ public class Migrations extends SideBySide {
                     (line, index) -> line.getFieldBuilder(index).setType(FieldDescriptorProto.Type.TYPE_STRING),
                     migration -> migration));
             results.blameObjects = blameObjects(tree);
-            try (ConfigRoot root = ConfigRoot.load(tree)) {
+            try (ConfigRoot root = ConfigRoot.builder(tree).follow(false).load()) {
                 results.diffMillis = millis(() -> root.diff("old", "main").count());
             }
-            try (ConfigRoot writer = ConfigRoot.load(tree)) {
+            try (ConfigRoot writer = ConfigRoot.builder(tree).follow(false).load()) {
                 CompletableFuture<Double> migrating = CompletableFuture.supplyAsync(
                         () -> millis(() -> remove(tree, "description")), Thread.ofPlatform()::start);
                 while (!migrating.isDone()) {
@@ -152,7 +152,7 @@ public class Migrations extends SideBySide {
                 }
                 results.contendedMillis = migrating.join();
             }
-            try (ConfigRoot root = ConfigRoot.load(tree)) {
+            try (ConfigRoot root = ConfigRoot.builder(tree).follow(false).load()) {
                 results.mergeMillis = millis(() -> root.merge("old", conflict -> MergeChoice.THEIRS));
             }
         }
@@ -162,8 +162,9 @@ public class Migrations extends SideBySide {
         int count = Math.min(children, 100_000);
         try (FreshStore one = FreshStore.open(FreshStore.MEMORY);
                 FreshStore other = FreshStore.open(FreshStore.MEMORY);
-                ConfigRoot plain = ConfigRoot.create(one.store(), Depot.getDefaultInstance());
-                ConfigRoot migrated = ConfigRoot.create(other.store(), Depot.getDefaultInstance())) {
+                ConfigRoot plain = ConfigRoot.builder(one.store()).follow(false).create(Depot.getDefaultInstance());
+                ConfigRoot migrated =
+                        ConfigRoot.builder(other.store()).follow(false).create(Depot.getDefaultInstance())) {
             Stream.of(plain, migrated).forEach(root -> add(root, count));
             remove(other.store(), "plan");
             Side without = new Side();
@@ -216,7 +217,7 @@ public class Migrations extends SideBySide {
             String field,
             ObjIntConsumer<DescriptorProto.Builder> change,
             UnaryOperator<Migration> steps) {
-        try (ConfigRoot root = ConfigRoot.load(tree)) {
+        try (ConfigRoot root = ConfigRoot.builder(tree).follow(false).load()) {
             Schema stored = root.head().schema();
             FileDescriptorSet.Builder files = stored.files().toBuilder();
             int index = stored.typesOf("/lines/*").get(0).findFieldByName(field).getIndex();
@@ -237,7 +238,7 @@ public class Migrations extends SideBySide {
                 return super.readBlobs(ids);
             }
         };
-        try (ConfigRoot root = ConfigRoot.load(counting)) {
+        try (ConfigRoot root = ConfigRoot.builder(counting).follow(false).load()) {
             var state = root.head();
             read.set(0);
             var _ = state.blame("/lines/" + id(0));

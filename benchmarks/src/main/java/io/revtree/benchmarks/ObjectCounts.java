@@ -1,7 +1,7 @@
 package io.revtree.benchmarks;
 
-import io.revtree.Collected;
 import io.revtree.ConfigRoot;
+import io.revtree.Maintenance.Collected;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;

@@ -97,7 +97,7 @@ public class OldBranches extends SideBySide {
 
     private static int calls(KvStore store, Commit fork) {
         DelayingStore counting = new DelayingStore(store, 0);
-        try (ConfigRoot root = ConfigRoot.load(counting, Fleet.getDefaultInstance())) {
+        try (ConfigRoot root = ConfigRoot.builder(counting).follow(false).load(Fleet.getDefaultInstance())) {
             if (!root.mergeBase("old", "main").equals(fork)) {
                 throw new IllegalStateException("the merge base is not " + fork.id());
             }

@@ -3,8 +3,8 @@ package io.revtree.benchmarks;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.ConfigObserver;
+import io.revtree.ConfigObserver.StoreOperation;
 import io.revtree.ConfigRoot;
-import io.revtree.StoreOperation;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
@@ -63,7 +63,10 @@ public class ProposalCalls extends SideBySide {
         Path access = Files.writeString(folder.resolve("access.yaml"), ACCESS);
         try (KvStore store = KvStores.open(FreshStore.MEMORY)) {
             BusyWriter.UNITS.fill(store).close();
-            try (ConfigRoot root = ConfigRoot.builder(store).observer(counter()).load();
+            try (ConfigRoot root = ConfigRoot.builder(store)
+                            .follow(false)
+                            .observer(counter())
+                            .load();
                     RevtreeServer server = RevtreeServer.builder(root)
                             .tokens(tokens)
                             .access(AccessFile.open(access, root))

@@ -98,8 +98,8 @@ public class SealedImports extends SideBySide {
                 ConfigRoot sealed = create(other, keys);
                 ConfigRoot copy = create(third, keys)) {
             // Warm up.
-            Stream.of(plain, sealed, copy).forEach(root -> root.put("/", depot(children / 20)));
-            Stream.of(plain, sealed, copy).forEach(root -> root.put("/", Depot.getDefaultInstance()));
+            Stream.of(plain, sealed, copy).forEach(root -> root.replaceSubtree("/", depot(children / 20)));
+            Stream.of(plain, sealed, copy).forEach(root -> root.replaceSubtree("/", Depot.getDefaultInstance()));
 
             Depot depot = depot(children);
             results.plainImportMillis = millis(() -> plain.put("/", depot));

@@ -83,7 +83,7 @@ public final class Units {
     }
 
     /** Adds all records to an empty tree, in commits that fit into a small heap. */
-    void fill(ConfigRoot root) {
+    public void fill(ConfigRoot root) {
         for (int from = 0; from < ids.length; from += FILL_COMMIT_UNITS) {
             int begin = from;
             int end = Math.min(ids.length, from + FILL_COMMIT_UNITS);

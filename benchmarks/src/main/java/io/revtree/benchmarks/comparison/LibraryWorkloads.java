@@ -2,7 +2,6 @@ package io.revtree.benchmarks.comparison;
 
 import static io.revtree.benchmarks.comparison.Workload.expect;
 
-import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
@@ -83,10 +82,7 @@ final class LibraryWorkloads implements AutoCloseable {
         return switch (operation) {
             case "commit-memory" -> pruned(tree(MEMORY), root -> commit(root, COMMITS_BETWEEN_PRUNES));
             case "transact-alone" -> pruned(tree(MEMORY), root -> transact(root, 1, 1));
-            case "transact-serializable" ->
-                pruned(
-                        tree(MEMORY),
-                        root -> transact(root.with(CommitOptions.standard().serializable()), 3, 1));
+            case "transact-serializable" -> pruned(tree(MEMORY), root -> transact(root, 3, 1));
             case "transact-threads" -> pruned(tree(MEMORY), root -> transact(root, 1, THREADS));
             case "commit-rocksdb" -> syncedCommits(tree("rocksdb:commits"));
             case "bulk-add" -> bulkAdds();
@@ -100,12 +96,18 @@ final class LibraryWorkloads implements AutoCloseable {
 
     private ConfigRoot tree(String url) {
         KvStore store = KvStores.open(url);
-        ConfigRoot root = units.fill(store);
+        ConfigRoot root = create(store);
+        units.fill(root);
         closeTree = () -> {
             root.close();
             store.close();
         };
         return root;
+    }
+
+    /** The other build may have other defaults. */
+    private static ConfigRoot create(KvStore store) {
+        return ConfigRoot.builder(store).follow(true).serializable(true).create(Fleet.getDefaultInstance());
     }
 
     @Override
@@ -162,7 +164,7 @@ final class LibraryWorkloads implements AutoCloseable {
         List<Unit> all = units.shuffled();
         return repeated(CHILDREN, () -> {
             try (KvStore store = KvStores.open(MEMORY);
-                    ConfigRoot root = ConfigRoot.create(store, Fleet.getDefaultInstance())) {
+                    ConfigRoot root = create(store)) {
                 root.transactVoid(transaction -> all.forEach(unit -> transaction.add(Units.CONTAINER, unit)));
                 expect("children", CHILDREN, root.count(Units.CONTAINER));
             }

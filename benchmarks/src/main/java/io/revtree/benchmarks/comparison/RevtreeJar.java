@@ -18,7 +18,7 @@ record RevtreeJar(String name, Path file) {
         return new RevtreeJar("this build", CHECKOUT.resolve("config-cli/target/revtree.jar"));
     }
 
-    /** Starts a JVM with this version of the library, for the {@link LibraryWorkloads}. */
+    /** Starts a JVM with this version of the library, for the {@link LibraryWorkloads}. It compiles them, as a user would for another release. */
     Process startLibrary(Testbed testbed) throws IOException {
         String classPath = CHECKOUT.resolve("benchmarks/target/classes") + File.pathSeparator + file;
         return testbed.start(
@@ -30,7 +30,9 @@ record RevtreeJar(String name, Path file) {
                         "-XX:+AlwaysPreTouch",
                         "-cp",
                         classPath,
-                        LibraryWorkloads.class.getName()),
+                        CHECKOUT.resolve("benchmarks/src/main/java/"
+                                        + LibraryWorkloads.class.getName().replace('.', '/') + ".java")
+                                .toString()),
                 Map.of());
     }
 
