@@ -659,8 +659,8 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Does what {@link #restore(String, CharSequence)} does, for a typed path. Without {@link NodePath#deep deep()}, a node that exists in both
-     * states keeps its children as they are.
+     * Does what {@link #restore(String, CharSequence)} does, for a typed path. Without {@link NodePath#deep deep()}, it throws
+     * {@link RejectedChangeException} rather than change the descendants of a node that exists in both states.
      *
      * @param node the path of the node
      * @param revision the state to restore

@@ -846,7 +846,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         /**
          * Gives the root the private keys of the tree's secrets. Writing needs none. With them, the root can
          * {@link ConfigSnapshot#revealed() reveal} secrets, move them and seal them with a new key, and writing an equal
-         * plain value is not a change.
+         * plain value is not a change. A new tree gets their public key, unless the schema names one.
          *
          * @param keys the keys
          * @return this builder
@@ -1094,7 +1094,12 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         private TreeSchema compiled(Message prototype) {
-            return (schema == null ? Schema.of(prototype) : schema.readAs(prototype)).tree();
+            Schema own = schema == null ? Schema.of(prototype) : schema.readAs(prototype);
+            Keyring keys = settings.keyring;
+            if (keys != null && own.sealingKey() == null && !own.secretFields().isEmpty()) {
+                own = own.toBuilder().defaultSealingKey(keys.publicKey()).build();
+            }
+            return own.tree();
         }
     }
 }

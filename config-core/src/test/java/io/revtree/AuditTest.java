@@ -145,10 +145,16 @@ class AuditTest {
         fill();
         root.tag("good");
         root.setField(A, "admin_up", false);
-        root.add(PORTS, port(3));
-
         root.restore(A, "good");
         assertThat(root.get(A).getAdminUp()).isTrue();
+
+        root.add(PORTS, port(3));
+        assertThatThrownBy(() -> root.restore(A, "good")).hasMessageContainingAll("deep()", "update(");
+        root.transactVoid(tx -> {
+            tx.remove(PORTS.child(1));
+            assertThatThrownBy(() -> tx.restore(A, "good")).isInstanceOf(RejectedChangeException.class);
+            tx.add(PORTS, port(1));
+        });
         assertThat(root.count(PORTS)).isEqualTo(3);
 
         root.restore(A.deep(), "good");

@@ -12,7 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.NodePath;
+import io.revtree.Schema;
 import io.revtree.sealing.fleet.Device;
+import io.revtree.sealing.fleet.Fleet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,11 +89,17 @@ class ProgramSecretsTest {
     }
 
     @Test
-    void aKeyringNeedsNoFile() {
-        fleets.keys = Keyring.generate();
-        fleets.create();
+    void aNewTreeIsSealedWithAKeyringThatHasNoFile() {
+        Schema schema = Schema.builder(Fleet.getDefaultInstance())
+                .secret("fleet.Device.password")
+                .build();
+        ConfigRoot root = fleets.kept(ConfigRoot.builder(fleets.store, schema)
+                .keyring(Keyring.generate())
+                .open(Fleet.getDefaultInstance()));
 
-        assertThat(fleets.keyHolder().reveal(NodePath.of(A, Device.class)).getPassword())
-                .isEqualTo(PLAIN + "-a");
+        root.add("/devices", device("a").setPassword(PLAIN).build());
+
+        assertThat(password(root, A)).doesNotContain(PLAIN);
+        assertThat(root.reveal(NodePath.of(A, Device.class)).getPassword()).isEqualTo(PLAIN);
     }
 }

@@ -81,7 +81,6 @@ public final class RevtreeAutoConfiguration {
             KvStore store,
             RevtreeProperties properties,
             Environment environment,
-            ObjectProvider<Keyring> keyring,
             ObjectProvider<ConfigObserver> observers,
             ObjectProvider<ConfigRootCustomizer> customizers) {
         Class<? extends Message> type = properties.rootType();
@@ -91,7 +90,7 @@ public final class RevtreeAutoConfiguration {
                             + " the tree");
         }
         Message initial = GeneratedMessages.defaultInstance(type);
-        Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
+        Schema schema = schema(initial, properties.publicKey());
         ConfigRoot.Builder builder = ConfigRoot.builder(store, schema);
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
@@ -104,16 +103,12 @@ public final class RevtreeAutoConfiguration {
     }
 
     /** Returns the schema of the root type, with the key for a new tree. An existing tree keeps its own key. */
-    private static Schema schema(Message root, @Nullable String publicKey, @Nullable Keyring keyring) {
-        Schema schema = Schema.of(root);
-        if (publicKey != null && !publicKey.isBlank()) {
-            return schema.toBuilder()
-                    .defaultSealingKey(checked(publicKey.strip()))
-                    .build();
-        }
-        return keyring == null || schema.secretFields().isEmpty()
-                ? schema
-                : schema.toBuilder().defaultSealingKey(keyring.publicKey()).build();
+    private static Schema schema(Message root, @Nullable String publicKey) {
+        return publicKey == null || publicKey.isBlank()
+                ? Schema.of(root)
+                : Schema.builder(root)
+                        .defaultSealingKey(checked(publicKey.strip()))
+                        .build();
     }
 
     private static String checked(String publicKey) {

@@ -1,6 +1,7 @@
 package io.revtree.internal.commit.repository;
 
 import io.revtree.ConfigPath;
+import io.revtree.RejectedChangeException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
@@ -62,13 +63,25 @@ public final class RestoreEdit {
         return tree -> HiddenChildren.refuse(tree, tree.shared().restore(path, then, between), source.context());
     }
 
-    /** Limits such an edit to the own fields, unless it brings the node back or removes it. */
+    /**
+     * Returns such an edit that refuses to change the descendants of a node that stays. Resetting them could lose later work, and leaving them
+     * could pass half a device off as restored.
+     */
     public static UnaryOperator<Tree> ofOwnFields(ConfigPath path, UnaryOperator<Tree> whole) {
         return tree -> {
-            Tree restored = whole.apply(tree.shared());
-            return tree.exists(path) && restored.exists(path)
-                    ? tree.update(path, restored.read(path, 0), false)
-                    : restored;
+            Tree restored = whole.apply(tree.shared()).hash();
+            if (tree.exists(path)
+                    && restored.exists(path)
+                    && !tree.shared()
+                            .update(path, restored.read(path, 0), false)
+                            .hash()
+                            .isSameAt(path, restored)) {
+                throw new RejectedChangeException(
+                        path.toString(),
+                        "nodes below it have changed too; restore them with path.deep(), or set its own fields alone with"
+                                + " update(path, root.at(revision).get(path))");
+            }
+            return restored;
         };
     }
 

@@ -122,8 +122,7 @@ class MergingFoldersTest extends Applying {
         assertThat(plan()).containsExactly("REMOVE " + A + "/probes/p");
 
         export("/", PROBES);
-        files.replaceSubtree(
-                "/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
+        files.put("/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
         assertThatThrownBy(this::plan).hasMessageContaining("the files lack " + A + " above it");
         files.remove(A + "/probes/p");
         assertThat(plan()).containsExactly("listed " + A);
@@ -134,8 +133,7 @@ class MergingFoldersTest extends Applying {
         other.add(A + "/probes", probe("p"));
         export("/", PROBES);
         files.clear();
-        files.replaceSubtree(
-                "/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
+        files.put("/", Gateway.newBuilder().addListeners(listener("b", 1)).build());
 
         assertThat(plan(root, new ApplyOptions(true, false, false))).containsExactly("listed " + A);
         assertThat(report().emptyPatterns()).containsExactly(PROBES);
@@ -230,8 +228,7 @@ class MergingFoldersTest extends Applying {
         pruneAll();
         assertThat(plan()).containsExactly("drift LIST /spares");
 
-        files.replaceSubtree(
-                "/", Gateway.newBuilder().addSpares(listener("z", 1)).build());
+        files.put("/", Gateway.newBuilder().addSpares(listener("z", 1)).build());
         assertThat(plan()).containsExactly("conflict / spares");
         apply(EXACT);
         assertThat(other.refresh().list("/spares")).containsExactly(listener("z", 1));
@@ -289,7 +286,7 @@ class MergingFoldersTest extends Applying {
             assertThat(plan(site, PRUNE)).containsExactly("listed /limits");
             assertThat(plan(site, new ApplyOptions(true, false, true))).containsExactly("REMOVE /limits");
 
-            files.replaceSubtree("/", own.toBuilder().setName("bergen").build());
+            files.put("/", own.toBuilder().setName("bergen").build());
             assertThatThrownBy(prepare(site.with(CommitOptions.standard().strict()))::submit)
                     .isInstanceOf(ReadOnlyFieldException.class);
         }
