@@ -46,6 +46,7 @@ class AfterHooksTest {
 
     private ConfigRoot open(Duration timeout) {
         return ConfigRoot.builder(store)
+                .follow(false)
                 .hookTimeout(timeout)
                 .observer(new ConfigObserver() {
                     @Override
@@ -82,7 +83,7 @@ class AfterHooksTest {
         root.proxy("/adapters/3").after(ChangeKind.UPDATE, change -> {
             assertThat(Thread.currentThread()).isSameAs(committer);
             assertThat(root.head().commit().sequence()).isEqualTo(1);
-            try (ConfigRoot other = ConfigRoot.load(plain, Voltha.getDefaultInstance())) {
+            try (ConfigRoot other = ConfigRoot.builder(plain).follow(false).load(Voltha.getDefaultInstance())) {
                 calls.add(version(other, "3"));
             }
         });
@@ -104,7 +105,7 @@ class AfterHooksTest {
         set(vetoed, "3", "vetoed");
         assertThatThrownBy(() -> set(vetoed, "2", "vetoed")).isInstanceOf(RejectedChangeException.class);
         vetoed.cancel();
-        try (ConfigRoot other = ConfigRoot.load(plain, Voltha.getDefaultInstance())) {
+        try (ConfigRoot other = ConfigRoot.builder(plain).follow(false).load(Voltha.getDefaultInstance())) {
             set(other, "3", "theirs");
         }
         assertThatThrownBy(late::commit).isInstanceOf(MergeConflictException.class);
@@ -179,7 +180,7 @@ class AfterHooksTest {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         RecordingListener others = new RecordingListener();
-        try (ConfigRoot other = ConfigRoot.load(plain, Voltha.getDefaultInstance());
+        try (ConfigRoot other = ConfigRoot.builder(plain).follow(false).load(Voltha.getDefaultInstance());
                 CapturedLog unread = new CapturedLog()) {
             root.watch("/**", one);
             root.proxy("/adapters/3").watch("/", two);
@@ -222,6 +223,7 @@ class AfterHooksTest {
     @Test
     void anObserverThatThrowsDoesNotStopOtherHooks() {
         try (ConfigRoot mine = ConfigRoot.builder(store)
+                .follow(false)
                 .observer(new ConfigObserver() {
                     @Override
                     public void hookFailed(String path, ChangeKind kind, Commit commit, Throwable fault) {

@@ -28,8 +28,10 @@ class BeforeHooksTest extends HookedRoots {
     @Test
     @Timeout(value = 1, unit = TimeUnit.MINUTES)
     void aHookThatEditsEndlesslyIsStoppedAtItsTimeLimit() {
-        try (ConfigRoot mine =
-                ConfigRoot.builder(store).hookTimeout(Duration.ofMillis(50)).load(Voltha.getDefaultInstance())) {
+        try (ConfigRoot mine = ConfigRoot.builder(store)
+                .follow(false)
+                .hookTimeout(Duration.ofMillis(50))
+                .load(Voltha.getDefaultInstance())) {
             RevisionId revision = mine.head().revision();
             mine.proxy("/adapters/3").before(ChangeKind.UPDATE, change -> {
                 for (int i = 0; true; i++) {

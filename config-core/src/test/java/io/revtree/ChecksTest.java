@@ -125,6 +125,7 @@ class ChecksTest extends CheckedRoots {
         List<ProposedCommit> seen = new ArrayList<>();
         try (KvStore empty = Sample.store()) {
             ConfigRoot.Builder builder = ConfigRoot.builder(empty)
+                    .follow(false)
                     .branch("first")
                     .author("anna")
                     .message("begin")
@@ -158,9 +159,11 @@ class ChecksTest extends CheckedRoots {
                 .build();
         try (KvStore own = Sample.store()) {
             ConfigRoot.builder(own, older)
+                    .follow(false)
                     .create(DynamicMessage.getDefaultInstance(older.root()))
                     .close();
             try (ConfigRoot root = ConfigRoot.builder(own, newer)
+                    .follow(false)
                     .check((commit, out) ->
                             out.add("/", "", "frozen", commit.diff().count() + " changes"))
                     .load()) {

@@ -29,7 +29,7 @@ final class ContendedBranch implements AutoCloseable {
 
     private void write(String adapter) {
         KvStore slow = FaultyStore.over(store, 1).delay(Call.PUBLISH, Duration.ofMillis(10), Duration.ZERO);
-        try (ConfigRoot root = ConfigRoot.load(slow, Voltha.getDefaultInstance())) {
+        try (ConfigRoot root = ConfigRoot.builder(slow).follow(false).load(Voltha.getDefaultInstance())) {
             for (int i = 0; !closed; i++) {
                 Sample.set(root, adapter, "contended" + i);
             }

@@ -37,7 +37,10 @@ class DamagedRecordsTest {
 
     @BeforeEach
     void create() {
-        ConfigRoot.create(store, Sample.note("configuration")).close();
+        ConfigRoot.builder(store)
+                .follow(false)
+                .create(Sample.note("configuration"))
+                .close();
     }
 
     @AfterEach
@@ -69,7 +72,7 @@ class DamagedRecordsTest {
     }
 
     private void collect() {
-        try (ConfigRoot root = ConfigRoot.load(store)) {
+        try (ConfigRoot root = ConfigRoot.builder(store).follow(false).load()) {
             root.collectGarbage();
         }
     }

@@ -58,8 +58,10 @@ class FaultsInChecksTest extends CheckedRoots {
     @Test
     void theTimeLimitHoldsForTheFirstCommit() {
         try (KvStore empty = Sample.store()) {
-            ConfigRoot.Builder builder =
-                    ConfigRoot.builder(empty).hookTimeout(Duration.ofNanos(1)).check(NO_BAD_VERSION);
+            ConfigRoot.Builder builder = ConfigRoot.builder(empty)
+                    .follow(false)
+                    .hookTimeout(Duration.ofNanos(1))
+                    .check(NO_BAD_VERSION);
             assertThatThrownBy(() -> builder.create(Sample.base()))
                     .isInstanceOf(RejectedChangeException.class)
                     .hasMessageContaining("hookTimeout");
@@ -72,15 +74,16 @@ class FaultsInChecksTest extends CheckedRoots {
         CountDownLatch began = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        ConfigRoot root = open(ConfigRoot.builder(store).hookTimeout(Duration.ofMillis(50)), (commit, out) -> {
-            if (isFirst.getAndSet(false)) {
-                began.countDown();
-                await(release);
-                if (inAnOutage) {
-                    throw new StoreUnavailableException("no answer");
-                }
-            }
-        });
+        ConfigRoot root =
+                open(ConfigRoot.builder(store).follow(false).hookTimeout(Duration.ofMillis(50)), (commit, out) -> {
+                    if (isFirst.getAndSet(false)) {
+                        began.countDown();
+                        await(release);
+                        if (inAnOutage) {
+                            throw new StoreUnavailableException("no answer");
+                        }
+                    }
+                });
         CompletableFuture<Void> slow =
                 CompletableFuture.runAsync(() -> set(root, "1", "slow"), task -> new Thread(task).start());
         await(began);
@@ -136,7 +139,7 @@ class FaultsInChecksTest extends CheckedRoots {
     private ConfigRoot readingAfter(Runnable fault) {
         other.add("/adapters", large("source", "1"));
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        return open(ConfigRoot.builder(store).cacheBytes(0), (commit, out) -> {
+        return open(ConfigRoot.builder(store).follow(false).cacheBytes(0), (commit, out) -> {
             if (isFirst.getAndSet(false)) {
                 fault.run();
             }

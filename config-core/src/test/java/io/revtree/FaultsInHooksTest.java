@@ -25,11 +25,13 @@ class FaultsInHooksTest {
 
     /** Another process, without hooks. */
     @AutoClose
-    private final ConfigRoot other = ConfigRoot.create(
-            store, Sample.base().toBuilder().addAdapters(large("source", "1")).build());
+    private final ConfigRoot other = ConfigRoot.builder(store)
+            .follow(false)
+            .create(Sample.base().toBuilder().addAdapters(large("source", "1")).build());
 
     @AutoClose
-    private final ConfigRoot root = ConfigRoot.builder(store).cacheBytes(0).load(Voltha.getDefaultInstance());
+    private final ConfigRoot root =
+            ConfigRoot.builder(store).follow(false).cacheBytes(0).load(Voltha.getDefaultInstance());
 
     /** Registers a hook that copies a value from the store. Its first call causes a fault before it reads. */
     private void copyAfter(Runnable fault) {

@@ -44,7 +44,8 @@ class FirstUseTest {
                     if (!isOvertaken.get()) {
                         break;
                     }
-                    try (ConfigRoot root = ConfigRoot.load(shared)) {
+                    try (ConfigRoot root =
+                            ConfigRoot.builder(shared).follow(false).load()) {
                         check.accept(root);
                     }
                 }
@@ -54,7 +55,7 @@ class FirstUseTest {
 
     private static Consumer<KvStore> opened(Consumer<ConfigRoot> use) {
         return store -> {
-            try (ConfigRoot root = ConfigRoot.open(store, Sample.base())) {
+            try (ConfigRoot root = ConfigRoot.builder(store).follow(false).open(Sample.base())) {
                 use.accept(root);
             }
         };
@@ -73,7 +74,7 @@ class FirstUseTest {
     void bothRegisterTheSameReconcilerWhichIsNotTakenForACopy() {
         race(
                 store -> {
-                    ConfigRoot.open(store, Sample.base()).close();
+                    ConfigRoot.builder(store).follow(false).open(Sample.base()).close();
                     Repository repository = new TreeOpener(store, TreeSettings.standard()).load(null);
                     RootParts.of(repository, SpanSizes.STANDARD)
                             .ledgers()

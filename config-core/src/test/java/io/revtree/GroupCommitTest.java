@@ -82,7 +82,7 @@ class GroupCommitTest {
 
     @BeforeEach
     void open() {
-        root = ConfigRoot.builder(store).create(Voltha.getDefaultInstance());
+        root = ConfigRoot.builder(store).follow(false).create(Voltha.getDefaultInstance());
     }
 
     @AfterEach
@@ -197,7 +197,7 @@ class GroupCommitTest {
                     }
                 },
                 1);
-        root = ConfigRoot.load(store, Voltha.getDefaultInstance());
+        root = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance());
         return published;
     }
 
@@ -395,7 +395,7 @@ class GroupCommitTest {
                 return super.readBlobs(ids);
             }
         };
-        try (ConfigRoot cold = ConfigRoot.load(interruptible)) {
+        try (ConfigRoot cold = ConfigRoot.builder(interruptible).follow(false).load()) {
             test.interrupt();
             Throwable fault = catchThrowable(() -> cold.remove("/adapters/first"));
 
@@ -438,8 +438,10 @@ class GroupCommitTest {
 
     @Test
     void aQueuedCommitIsWithdrawnAtItsTimeout() throws Exception {
-        try (ConfigRoot hurried =
-                ConfigRoot.builder(store).commitTimeout(Duration.ofMillis(300)).load(Voltha.getDefaultInstance())) {
+        try (ConfigRoot hurried = ConfigRoot.builder(store)
+                .follow(false)
+                .commitTimeout(Duration.ofMillis(300))
+                .load(Voltha.getDefaultInstance())) {
             store.before(Call.PUBLISH, 1, () -> {
                 held.countDown();
                 awaitRelease();
@@ -463,8 +465,10 @@ class GroupCommitTest {
     @Test
     @Tag("ci")
     void aCommitBeingPublishedAtItsTimeoutIsOfUnknownOutcomeAndNamesItsTransaction() throws Exception {
-        try (ConfigRoot hurried =
-                ConfigRoot.builder(store).commitTimeout(Duration.ofSeconds(6)).load(Voltha.getDefaultInstance())) {
+        try (ConfigRoot hurried = ConfigRoot.builder(store)
+                .follow(false)
+                .commitTimeout(Duration.ofSeconds(6))
+                .load(Voltha.getDefaultInstance())) {
             CountDownLatch out = new CountDownLatch(1);
             CountDownLatch firstRelease = new CountDownLatch(1);
             store.before(Call.PUBLISH, 1, () -> {
@@ -513,7 +517,7 @@ class GroupCommitTest {
 
     @Test
     void aBatchThatLosesTheHeadIsRebuiltInOrderOnTheNewHead() throws Exception {
-        try (ConfigRoot other = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance())) {
             hold("first");
             List<Running<Commit>> batch = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
@@ -595,7 +599,7 @@ class GroupCommitTest {
 
     @Test
     void refreshReadsTheStoreWhileAPublishIsUnderWay() throws Exception {
-        try (ConfigRoot other = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance())) {
             hold("first");
             other.update("/health", HealthStatus.newBuilder().setState(DYING).build());
             assertThat(root.refresh().get("/health", HealthStatus.class).getState())

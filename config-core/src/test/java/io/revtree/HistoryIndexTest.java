@@ -41,6 +41,7 @@ class HistoryIndexTest {
 
     private static ConfigRoot.Builder builder(KvStore handle, SpanSizes sizes) {
         return ConfigRoot.builder(handle, Schema.of(Voltha.getDefaultInstance()))
+                .follow(false)
                 .spanSizes(sizes);
     }
 

@@ -24,8 +24,8 @@ abstract class HookedRoots {
     @BeforeEach
     void open() {
         store = FaultyStore.over(Sample.store(), 1);
-        root = ConfigRoot.create(store, Sample.base());
-        other = ConfigRoot.load(store, Voltha.getDefaultInstance());
+        root = ConfigRoot.builder(store).follow(false).create(Sample.base());
+        other = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance());
     }
 
     @AfterEach

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LandedTest {
 
     private final FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
-    private final ConfigRoot root = ConfigRoot.create(store, Sample.base());
+    private final ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base());
 
     @AfterEach
     void close() {
@@ -34,7 +34,7 @@ class LandedTest {
     }
 
     private boolean landed(TransactionId id) {
-        try (ConfigRoot cold = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot cold = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             return cold.landed(id);
         }
     }
@@ -130,7 +130,7 @@ class LandedTest {
         }
         ConfigBranch topic = root.branch("topic", "main~150");
         TransactionId id = add(topic, "t");
-        try (ConfigRoot cold = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot cold = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             long before = store.calls(Call.READ_BLOBS);
             assertThat(cold.landed(id)).isTrue();
             assertThat(store.calls(Call.READ_BLOBS) - before).isLessThan(10);

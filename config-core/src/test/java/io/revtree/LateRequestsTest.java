@@ -30,7 +30,7 @@ class LateRequestsTest {
     private static void doAndUndo(Consumer<ConfigRoot> deed, Consumer<ConfigRoot> undoing) {
         for (int seed = 0; seed < SEEDS; seed++) {
             try (FaultyStore store = FaultyStore.over(KvStores.open("memory:"), seed);
-                    ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+                    ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base())) {
                 store.fail(Call.COMPARE_AND_SET_REF, 1, Fault.LANDS_LATE)
                         .fail(Call.COMPARE_AND_SET_REF, 3, Fault.LANDS_LATE);
                 deed.accept(root);

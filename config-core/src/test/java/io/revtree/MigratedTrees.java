@@ -53,8 +53,11 @@ abstract class MigratedTrees {
     final ConfigBranch old = root.branch("old", "main");
 
     ConfigRoot create(KvStore in) {
-        ConfigRoot.builder(in, FIRST).create(message(FIRST.root(), START)).close();
-        return closing(ConfigRoot.load(in));
+        ConfigRoot.builder(in, FIRST)
+                .follow(false)
+                .create(message(FIRST.root(), START))
+                .close();
+        return closing(ConfigRoot.builder(in).follow(false).load());
     }
 
     /** Returns the first schema with changes: {@code -name} removes a field, and {@code Dev: string team = 20} adds one. */
@@ -158,7 +161,7 @@ abstract class MigratedTrees {
     }
 
     ConfigRoot program(Schema schema) {
-        return closing(ConfigRoot.builder(store, schema).load());
+        return closing(ConfigRoot.builder(store, schema).follow(false).load());
     }
 
     ConfigRoot closing(ConfigRoot other) {

@@ -227,10 +227,12 @@ class MigrationTest extends MigratedTrees {
     void aTreeOfFormatVersionOneMustBeUpgradedFirst() {
         try (KvStore first = Sample.store()) {
             ConfigRoot.builder(first, FIRST)
+                    .follow(false)
                     .create(message(FIRST.root(), START))
                     .close();
             VersionOne.mark(first);
-            try (ConfigRoot tree = ConfigRoot.builder(first, FIRST).load()) {
+            try (ConfigRoot tree =
+                    ConfigRoot.builder(first, FIRST).follow(false).load()) {
                 assertThatThrownBy(() -> tree.migrate(dropping("legacy"))).hasMessageContaining("revtree upgrade");
             }
         }
@@ -318,13 +320,14 @@ class MigrationTest extends MigratedTrees {
             try (KvStore engine = Sample.store()) {
                 addDevices(create(engine), 700);
                 FaultyStore dying = FaultyStore.over(new SmallBatchStore(engine), 1);
-                try (ConfigRoot process = ConfigRoot.load(dying)) {
+                try (ConfigRoot process =
+                        ConfigRoot.builder(dying).follow(false).load()) {
                     dying.downFrom(calls);
                     process.migrate(migration);
                 } catch (StoreException e) {
                     // The process ends here.
                 }
-                try (ConfigRoot next = ConfigRoot.load(engine)) {
+                try (ConfigRoot next = ConfigRoot.builder(engine).follow(false).load()) {
                     seen.add(text(next, "/"));
                     assertThat(Maintenance.verify(next).faults()).isEmpty();
                     next.migrate(migration);
@@ -372,7 +375,8 @@ class MigrationTest extends MigratedTrees {
         root.migrate(dropping("legacy"));
         try (KvStore copy = Sample.store()) {
             Maintenance.copy(store, copy, progress -> {});
-            try (ConfigRoot older = ConfigRoot.builder(copy, FIRST).load()) {
+            try (ConfigRoot older =
+                    ConfigRoot.builder(copy, FIRST).follow(false).load()) {
                 assertThatThrownBy(() -> older.setField("/devs/a", "legacy", "z"))
                         .hasMessageContaining("a migration has removed");
             }

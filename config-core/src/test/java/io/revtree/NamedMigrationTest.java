@@ -26,7 +26,8 @@ class NamedMigrationTest extends MigratedTrees {
     /** Starts a program with the schema of its last migration. */
     private ConfigRoot start(KvStore in, Migration... migrations) {
         Schema schema = migrations[migrations.length - 1].schema();
-        ConfigRoot.Builder builder = ConfigRoot.builder(in, schema).author("app");
+        ConfigRoot.Builder builder =
+                ConfigRoot.builder(in, schema).follow(false).author("app");
         List.of(migrations).forEach(builder::migration);
         return closing(builder.open(message(schema.root(), "{devs: [{id: a, unused: x}]}")));
     }
@@ -63,7 +64,11 @@ class NamedMigrationTest extends MigratedTrees {
             create(shared);
             AtomicBoolean isOvertaken = new AtomicBoolean();
             FaultyStore slow = FaultyStore.over(shared, 1).before(call, nth, () -> {
-                ConfigRoot.builder(shared).migration(moving).load().close();
+                ConfigRoot.builder(shared)
+                        .follow(false)
+                        .migration(moving)
+                        .load()
+                        .close();
                 isOvertaken.set(true);
             });
 
@@ -82,8 +87,10 @@ class NamedMigrationTest extends MigratedTrees {
     void aNewTreeRecordsItsMigrationsInTheFirstCommit() {
         Migration mapping = Migration.to(FIRST).map("unused", "x", "y").named("v2");
         ConfigRoot opened = start(Sample.store(), mapping);
-        ConfigRoot created = closing(
-                ConfigRoot.builder(Sample.store(), FIRST).migration(mapping).create(opened.getDeep("/")));
+        ConfigRoot created = closing(ConfigRoot.builder(Sample.store(), FIRST)
+                .follow(false)
+                .migration(mapping)
+                .create(opened.getDeep("/")));
 
         for (ConfigRoot fresh : List.of(opened, created)) {
             assertThat(fresh.migrate(mapping).sequence()).isZero();
@@ -298,7 +305,8 @@ class NamedMigrationTest extends MigratedTrees {
         KvStore backup = Sample.store();
         Maintenance.copy(store, backup, progress -> {});
 
-        assertThat(names(closing(ConfigRoot.load(backup)))).containsExactly("empty");
+        assertThat(names(closing(ConfigRoot.builder(backup).follow(false).load())))
+                .containsExactly("empty");
     }
 
     @Test

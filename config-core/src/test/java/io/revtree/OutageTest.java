@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.revtree.internal.util.thread.Retries;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
@@ -37,7 +38,8 @@ class OutageTest {
         }
 
         @Override
-        public boolean publish(Map<BlobId, byte[]> blobs, String ref, byte @Nullable [] expected, byte[] value) {
+        public boolean publish(
+                Map<BlobId, byte[]> blobs, String ref, byte @Nullable [] expected, byte @Nullable [] value) {
             hang();
             return super.publish(blobs, ref, expected, value);
         }
@@ -108,7 +110,7 @@ class OutageTest {
             up.complete(true);
 
             while (root.statistics().headAge().toNanos() > System.nanoTime() - back) {
-                Thread.yield();
+                Retries.rest(1_000_000);
             }
         });
     }

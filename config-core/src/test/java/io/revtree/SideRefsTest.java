@@ -51,7 +51,7 @@ class SideRefsTest {
 
     private final KvStore store = Sample.store();
     private final KvStore other = Sample.store();
-    private final ConfigRoot root = ConfigRoot.create(store, Sample.note("0"));
+    private final ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.note("0"));
     private int written;
 
     @AfterEach
@@ -210,7 +210,7 @@ class SideRefsTest {
         new RefWriter(store).delete("heads/main");
 
         assertThat(ConfigRoot.verify(store).faults()).singleElement().asString().contains("there is no branch");
-        try (ConfigRoot again = ConfigRoot.load(store)) {
+        try (ConfigRoot again = ConfigRoot.builder(store).follow(false).load()) {
             assertThat(again.branches()).containsOnlyKeys("main");
         }
     }
@@ -261,7 +261,7 @@ class SideRefsTest {
     @Test
     void aCollectionDeletesADamagedIndexAndGoesOn() {
         withEachDamageOfTheIndex(users -> {
-            try (ConfigRoot cold = ConfigRoot.load(store)) {
+            try (ConfigRoot cold = ConfigRoot.builder(store).follow(false).load()) {
                 Maintenance.collectGarbage(cold, CollectOptions.standard().withDryRun(true));
                 assertThat(store.readRef(INDEX_REF)).isNotNull();
                 cold.collectGarbage();
@@ -299,7 +299,7 @@ class SideRefsTest {
     @Test
     void aDamagedIndexStopsNoWorkOfUsers() {
         withEachDamageOfTheIndex(users -> {
-            try (ConfigRoot cold = ConfigRoot.load(store)) {
+            try (ConfigRoot cold = ConfigRoot.builder(store).follow(false).load()) {
                 cold.tag("t", cold.at("main~1").commit().id().toString());
                 cold.deleteTag("t", Duration.ZERO);
                 assertThat(cold.branches()).containsOnlyKeys("main");
@@ -325,7 +325,7 @@ class SideRefsTest {
     void aCollectionKeepsAnIndexThatBeginsAgainAndIsCollectedByAnotherMeanwhile() {
         write(INDEX, 2);
         FaultyStore slow = FaultyStore.over(store, 1);
-        try (ConfigRoot collector = ConfigRoot.load(slow)) {
+        try (ConfigRoot collector = ConfigRoot.builder(slow).follow(false).load()) {
             slow.before(Call.READ_BLOBS, 1, () -> {
                 write(INDEX, 8);
                 root.collectGarbage();
@@ -346,7 +346,7 @@ class SideRefsTest {
                 return super.listRefs(prefix);
             }
         };
-        try (ConfigRoot collector = ConfigRoot.load(busy)) {
+        try (ConfigRoot collector = ConfigRoot.builder(busy).follow(false).load()) {
             collector.collectGarbage();
         }
         Maintenance.copy(busy, other, progress -> {});

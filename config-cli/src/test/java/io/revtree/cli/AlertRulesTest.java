@@ -72,7 +72,7 @@ class AlertRulesTest {
     private final KvStore store = KvStores.open("memory:");
 
     /** Another process, which runs the reconciler. */
-    private final ConfigRoot worker = ConfigRoot.open(store, Network.getDefaultInstance());
+    private final ConfigRoot worker = ConfigRoot.builder(store).follow(false).open(Network.getDefaultInstance());
 
     /** Gets the name of each method that the server calls on its store, and may throw. */
     private volatile Consumer<String> fault = call -> {};
@@ -82,6 +82,7 @@ class AlertRulesTest {
                         fault.accept(method.getName());
                         return method.invoke(store, arguments);
                     }))
+            .follow(false)
             .observer(new RevtreeMetrics(registry))
             .load(Network.getDefaultInstance());
 
@@ -140,7 +141,9 @@ class AlertRulesTest {
         String text =
                 "{page: 'https://config.example', receivers: {ops: {url: '%s', format: slack, events: [commit]}}}";
         try (WebhookInbox inbox = new WebhookInbox();
-                ConfigRoot other = ConfigRoot.open(KvStores.open("memory:"), Network.getDefaultInstance());
+                ConfigRoot other = ConfigRoot.builder(KvStores.open("memory:"))
+                        .follow(false)
+                        .open(Network.getDefaultInstance());
                 RevtreeServer server = TestServers.builder(other)
                         .notifications(Files.writeString(folder.resolve("notify.yaml"), text.formatted(inbox.url("/"))))
                         .metrics(new ServerMetrics(registry))
@@ -215,6 +218,7 @@ class AlertRulesTest {
 
     private void missADeadline() {
         try (ConfigRoot earlier = ConfigRoot.builder(store)
+                .follow(false)
                 .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)))
                 .load(Network.getDefaultInstance())) {
             change(earlier.with(CommitOptions.standard().confirmWithin(Duration.ofMinutes(10))));

@@ -89,7 +89,7 @@ class PitfallsTest extends TreeTestBase {
     void aFaultOfTheStoreReachesTheCallerAndDamagesNothing() {
         create(base()).close();
         FaultyStore failing = FaultyStore.over(store, 1);
-        try (ConfigRoot root = ConfigRoot.load(failing, base())) {
+        try (ConfigRoot root = ConfigRoot.builder(failing).follow(false).load(base())) {
             failing.before(Call.PUBLISH, 1, () -> {
                 throw new StoreException("the disk is full");
             });
@@ -109,7 +109,7 @@ class PitfallsTest extends TreeTestBase {
     void callsToAnUnavailableStoreEnd() {
         create(base()).close();
         FaultyStore failing = FaultyStore.over(store, 1);
-        try (ConfigRoot root = ConfigRoot.load(failing, base())) {
+        try (ConfigRoot root = ConfigRoot.builder(failing).follow(false).load(base())) {
             long before = failing.calls();
             failing.downFrom(1);
             assertThatThrownBy(() -> root.remove("/adapters/0")).isInstanceOf(StoreException.class);
@@ -137,7 +137,8 @@ class PitfallsTest extends TreeTestBase {
         for (boolean alive = false; !alive; ) {
             try (FaultyStore dying = FaultyStore.over(openAgain(), died)) {
                 dying.downFrom(died + 1);
-                try (ConfigRoot loaded = ConfigRoot.builder(dying).cacheBytes(0).load(base())) {
+                try (ConfigRoot loaded =
+                        ConfigRoot.builder(dying).follow(false).cacheBytes(0).load(base())) {
                     assertThat(loaded.getDeep("/")).isEqualTo(tree);
                     alive = true;
                 } catch (StoreException e) {
@@ -178,7 +179,7 @@ class PitfallsTest extends TreeTestBase {
     void aTagWhoseDeletionFailsEitherExistsOrLeavesNothingBehind(DeletionFault failing) {
         create(base()).close();
         try (FaultyStore faulty = FaultyStore.over(openAgain(), 1);
-                ConfigRoot root = ConfigRoot.load(faulty, base())) {
+                ConfigRoot root = ConfigRoot.builder(faulty).follow(false).load(base())) {
             root.tag("kept");
             Set<String> names = refs().keySet();
             Map<String, Commit> kept = root.tags();
@@ -365,7 +366,7 @@ class PitfallsTest extends TreeTestBase {
                 Voltha.newBuilder().setInstanceId("a").setVersion("b").build(),
                 Voltha.newBuilder().setVersion("ab").build())) {
             try (KvStore own = KvStores.open("memory:");
-                    ConfigRoot root = ConfigRoot.create(own, tree)) {
+                    ConfigRoot root = ConfigRoot.builder(own).follow(false).create(tree)) {
                 revisions.add(root.head().revision());
             }
         }
@@ -389,7 +390,8 @@ class PitfallsTest extends TreeTestBase {
         int harmless = 0;
         for (BlobId missing : ofDevices) {
             try (KvStore damaged = TamperedStore.without(store, missing);
-                    ConfigRoot reader = ConfigRoot.load(damaged, Voltha.getDefaultInstance())) {
+                    ConfigRoot reader =
+                            ConfigRoot.builder(damaged).follow(false).load(Voltha.getDefaultInstance())) {
                 assertThat(reader.list("/adapters")).hasSize(5);
                 assertThatThrownBy(() -> reader.getDeep("/"))
                         .isInstanceOf(CorruptObjectException.class)

@@ -234,7 +234,7 @@ class VerificationTest extends TreeTestBase {
         byte[] older = Objects.requireNonNull(store.readRef("gc"));
         try (KvStore copy = KvStores.open("memory:")) {
             Maintenance.copy(store, copy, progress -> {});
-            try (ConfigRoot other = ConfigRoot.load(copy)) {
+            try (ConfigRoot other = ConfigRoot.builder(copy).follow(false).load()) {
                 for (int i = 0; i < 5; i++) {
                     other.collectGarbage();
                 }
@@ -275,7 +275,8 @@ class VerificationTest extends TreeTestBase {
                 super.writeBlobs(blobs);
                 if (armed[0]) {
                     armed[0] = false;
-                    try (ConfigRoot collecting = ConfigRoot.load(store)) {
+                    try (ConfigRoot collecting =
+                            ConfigRoot.builder(store).follow(false).load()) {
                         collecting.collectGarbage();
                     }
                 }
@@ -283,7 +284,7 @@ class VerificationTest extends TreeTestBase {
             }
         };
         try (inTwoSteps;
-                ConfigRoot other = ConfigRoot.load(inTwoSteps)) {
+                ConfigRoot other = ConfigRoot.builder(inTwoSteps).follow(false).load()) {
             write.accept(other);
         }
         assertThat(armed[0]).isFalse();
@@ -356,7 +357,7 @@ class VerificationTest extends TreeTestBase {
         ConfigRoot root = createTree();
         try (KvStore copy = KvStores.open("memory:")) {
             Maintenance.copy(store, copy, progress -> {});
-            try (ConfigRoot other = ConfigRoot.load(copy)) {
+            try (ConfigRoot other = ConfigRoot.builder(copy).follow(false).load()) {
                 other.prune(Retention.lastCommits(3).grace(Duration.ZERO));
                 other.collectGarbage();
             }
@@ -408,7 +409,7 @@ class VerificationTest extends TreeTestBase {
     void repairingFromAnotherTreeIsRefused() {
         createTree();
         try (KvStore other = KvStores.open("memory:");
-                ConfigRoot another = ConfigRoot.create(other, base())) {
+                ConfigRoot another = ConfigRoot.builder(other).follow(false).create(base())) {
             assertThat(another.head()).isNotNull();
             assertThatThrownBy(() -> ConfigRoot.repair(store, other)).isInstanceOf(UnreadableTreeException.class);
         }

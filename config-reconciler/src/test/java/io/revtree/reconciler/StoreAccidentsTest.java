@@ -45,11 +45,12 @@ class StoreAccidentsTest extends Campuses {
             });
 
     private ConfigRoot createPlain(int switches) {
-        return closing(ConfigRoot.builder(store).compress(false).create(campus(switches)));
+        return closing(ConfigRoot.builder(store).follow(false).compress(false).create(campus(switches)));
     }
 
     private ConfigRoot load() {
         return closing(ConfigRoot.builder(faulty)
+                .follow(false)
                 .pollInterval(Duration.ofMillis(20))
                 .observer(new ConfigObserver() {
                     @Override

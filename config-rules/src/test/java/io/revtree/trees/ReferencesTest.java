@@ -249,7 +249,7 @@ class ReferencesTest {
         root.transactVoid(edits -> {
             edits.move("/profiles/guest", "/profiles/visitor");
             if (tries.incrementAndGet() == 1) {
-                CompletableFuture.runAsync(() -> root.setField("/", "fallback", "guest"))
+                CompletableFuture.runAsync(() -> root.setField("/", "fallback", "guest"), Thread::startVirtualThread)
                         .join();
             }
         });

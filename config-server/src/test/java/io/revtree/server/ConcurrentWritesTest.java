@@ -30,7 +30,7 @@ class ConcurrentWritesTest {
 
     private final FaultyStore store = FaultyStore.over(ServedNetwork.memory(), 1);
     private final ServedNetwork network = new ServedNetwork(store, builder -> builder.withoutLogin("anna"));
-    private final ConfigRoot other = ConfigRoot.load(store, Network.getDefaultInstance());
+    private final ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Network.getDefaultInstance());
 
     @AfterEach
     void close() {

@@ -60,12 +60,12 @@ class ProposalFaultsTest {
     private static final class Servers implements AutoCloseable {
         final KvStore shared = KvStores.open("memory:" + UUID.randomUUID());
         final FaultyStore store = FaultyStore.over(shared, 1);
-        final ConfigRoot root = ConfigRoot.create(
-                shared,
-                Network.newBuilder()
+        final ConfigRoot root = ConfigRoot.builder(shared)
+                .follow(false)
+                .create(Network.newBuilder()
                         .addDevices(Device.newBuilder().setId("olt-1").setVlan(1))
                         .build());
-        final ConfigRoot second = ConfigRoot.load(store, Network.getDefaultInstance());
+        final ConfigRoot second = ConfigRoot.builder(store).follow(false).load(Network.getDefaultInstance());
         final Proposals faulty = service(second, "anna").proposals();
         final Proposals sound = service(root, "bob").proposals();
 
@@ -294,6 +294,7 @@ class ProposalFaultsTest {
     void theBranchOfAProposedWriteThatDiedIsRemovedLater() {
         try (Servers servers = new Servers();
                 ConfigRoot dying = ConfigRoot.builder(servers.store)
+                        .follow(false)
                         .check((commit, out) -> {
                             if (commit.branch().equals("proposals/2")) {
                                 servers.store.downFrom(1);
@@ -301,6 +302,7 @@ class ProposalFaultsTest {
                         })
                         .load();
                 ConfigRoot later = ConfigRoot.builder(servers.shared)
+                        .follow(false)
                         .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(2)))
                         .load()) {
             assertThatThrownBy(() -> propose(dying, 101)).isInstanceOf(StoreException.class);

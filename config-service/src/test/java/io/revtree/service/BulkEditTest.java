@@ -78,7 +78,7 @@ class BulkEditTest {
     private Outcome overtaken(Write.Bulk bulk, Runnable other) {
         return network.write(new Write.Bulk(bulk.edit(), bulk.where(), nodes -> {
             if (nodes == 1 && tries.incrementAndGet() == 1) {
-                CompletableFuture.runAsync(other).join();
+                CompletableFuture.runAsync(other, Thread::startVirtualThread).join();
             }
         }));
     }

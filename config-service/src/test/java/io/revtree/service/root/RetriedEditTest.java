@@ -59,7 +59,7 @@ class RetriedEditTest {
         var _ = root.prepare(transaction -> {
                     run.accept(transaction);
                     if (isFirstTry.getAndSet(false)) {
-                        CompletableFuture.runAsync(() -> root.update(ADAPTER, other))
+                        CompletableFuture.runAsync(() -> root.update(ADAPTER, other), Thread::startVirtualThread)
                                 .join();
                     }
                 })

@@ -28,12 +28,15 @@ class LargeCommitIT extends RedisServerTestBase {
     @DisplayName("lands whole although the server loses its last writes before the branch moves")
     void landsWholeAfterLostWrites(String client, int children, int childBytes) {
         KvStore store = open(UrlOptions.with(url(), "client=" + client));
-        ConfigRoot.create(store, Voltha.getDefaultInstance()).close();
+        ConfigRoot.builder(store)
+                .follow(false)
+                .create(Voltha.getDefaultInstance())
+                .close();
         // A restart now loses all later writes, as a failover to a replica that is behind does.
         configure(node(), "appendonly", "no");
         RestartingStore restarting = new RestartingStore(store);
 
-        try (ConfigRoot root = ConfigRoot.load(restarting, Voltha.getDefaultInstance())) {
+        try (ConfigRoot root = ConfigRoot.builder(restarting).follow(false).load(Voltha.getDefaultInstance())) {
             Adapter.Builder adapter = Adapter.newBuilder().setVendor("v".repeat(childBytes));
             root.transactVoid(transaction -> {
                 for (int i = 0; i < children; i++) {

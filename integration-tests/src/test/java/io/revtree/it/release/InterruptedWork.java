@@ -63,8 +63,11 @@ final class InterruptedWork {
                 return super.compareAndSetRef(name, expected, next);
             }
         };
-        try (ConfigRoot root =
-                ConfigRoot.builder(dying).author("bob").clock(clock).load(Site.getDefaultInstance())) {
+        try (ConfigRoot root = ConfigRoot.builder(dying)
+                .follow(false)
+                .author("bob")
+                .clock(clock)
+                .load(Site.getDefaultInstance())) {
             Vlan file =
                     Vlan.newBuilder().setNumber(64).setPurpose("from a file").build();
             Folder folder = new Folder("interrupted", List.of("/vlans/64"), null, Map.of("/vlans/64", file));
@@ -85,7 +88,8 @@ final class InterruptedWork {
             }
         };
         Clock longAgo = Clock.fixed(Instant.parse("2000-01-01T00:00:00Z"), ZoneOffset.UTC);
-        try (ConfigRoot root = ConfigRoot.builder(dying).clock(longAgo).load()) {
+        try (ConfigRoot root =
+                ConfigRoot.builder(dying).follow(false).clock(longAgo).load()) {
             for (Runnable half :
                     List.<Runnable>of(() -> root.tag("half made"), () -> root.branch("half made", "main"))) {
                 try {

@@ -41,7 +41,7 @@ class SideBranchTest {
     private static final ConfigPath ADAPTERS = ConfigPath.parse("/adapters");
 
     private final KvStore store = KvStores.open("memory:");
-    private final ConfigRoot users = ConfigRoot.create(store, Note.getDefaultInstance());
+    private final ConfigRoot users = ConfigRoot.builder(store).follow(false).create(Note.getDefaultInstance());
 
     @AfterEach
     void close() {

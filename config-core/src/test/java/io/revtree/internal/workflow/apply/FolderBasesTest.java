@@ -182,7 +182,7 @@ class FolderBasesTest extends Applying {
 
     /** Applies with a deadline that no process keeps. */
     private CommitId waiting() {
-        try (ConfigRoot process = ConfigRoot.load(store, Gateway.getDefaultInstance())) {
+        try (ConfigRoot process = ConfigRoot.builder(store).follow(false).load(Gateway.getDefaultInstance())) {
             return prepare(process.with(WAITING), PRUNE, MergeChoice.LEAVE)
                     .submit()
                     .commit()
@@ -353,7 +353,7 @@ class FolderBasesTest extends Applying {
 
         try (KvStore target = KvStores.open("memory:")) {
             Maintenance.copy(store, target, progress -> {});
-            try (ConfigRoot copy = ConfigRoot.load(target)) {
+            try (ConfigRoot copy = ConfigRoot.builder(target).follow(false).load()) {
                 assertThat(plan(copy, PRUNE)).containsExactly("drift UPDATE " + A, "drift UPDATE " + B);
             }
             assertThat(ConfigRoot.verify(target).faults()).isEmpty();
@@ -408,7 +408,7 @@ class FolderBasesTest extends Applying {
                     throw new IllegalStateException("the process is dead");
                 }
             });
-            try (ConfigRoot process = ConfigRoot.load(watched, Gateway.getDefaultInstance())) {
+            try (ConfigRoot process = ConfigRoot.builder(watched).follow(false).load(Gateway.getDefaultInstance())) {
                 work.accept(process);
             } catch (RuntimeException e) {
                 if (!isDead.get()) {
