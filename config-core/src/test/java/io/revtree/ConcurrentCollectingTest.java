@@ -173,7 +173,7 @@ class ConcurrentCollectingTest {
 
     static {
         try (KvStore store = Sample.store();
-                ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+                ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base())) {
             ConfigRoot _ = fill(root);
             BLOBS = store.readBlobs(store.scanBlobs().toList());
             REFS = store.listRefs("");
@@ -204,7 +204,8 @@ class ConcurrentCollectingTest {
             REFS.forEach((ref, value) ->
                     assertThat(store.compareAndSetRef(ref, null, value)).isTrue());
             try (KvStore theirStore = KvStores.open(url);
-                    ConfigRoot theirs = ConfigRoot.load(theirStore, Voltha.getDefaultInstance())) {
+                    ConfigRoot theirs =
+                            ConfigRoot.builder(theirStore).follow(false).load(Voltha.getDefaultInstance())) {
                 return run(url, at, first, beside, theirs);
             }
         }
@@ -223,7 +224,7 @@ class ConcurrentCollectingTest {
             }
         });
         try (store;
-                ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+                ConfigRoot root = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance())) {
             first.accept(root);
             done.add(first);
         } catch (RevisionNotFoundException | ContentionException | InvalidNameException | NoCommonAncestorException e) {
@@ -232,7 +233,7 @@ class ConcurrentCollectingTest {
             fail("before call " + at, e);
         }
         try (KvStore after = KvStores.open(url);
-                ConfigRoot root = ConfigRoot.load(after, Voltha.getDefaultInstance())) {
+                ConfigRoot root = ConfigRoot.builder(after).follow(false).load(Voltha.getDefaultInstance())) {
             done.forEach(work -> work.check(root));
             assertWhole(after, at);
         }
@@ -241,7 +242,7 @@ class ConcurrentCollectingTest {
 
     /** Checks that everything reachable from refs exists and that the API can read it. */
     private static void assertWhole(KvStore store, long at) {
-        try (ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
+        try (ConfigRoot root = ConfigRoot.builder(store).follow(false).load(Voltha.getDefaultInstance())) {
             Set<CommitId> commits = new HashSet<>();
             for (String name : root.branches().keySet()) {
                 root.branch(name).log().forEach(commit -> commits.add(commit.id()));
@@ -383,7 +384,7 @@ class ConcurrentCollectingTest {
     void aPruneThatListsRefsWhileOthersTagOldCommitsKeepsThem(String what) {
         String url = "memory:" + UUID.randomUUID();
         try (KvStore store = KvStores.open(url);
-                ConfigRoot theirs = fill(ConfigRoot.create(store, Sample.base()))) {
+                ConfigRoot theirs = fill(ConfigRoot.builder(store).follow(false).create(Sample.base()))) {
             String old = theirs.at("main~1").commit().id().toString();
             boolean[] armed = {false};
             KvStore torn = new ForwardingStore(KvStores.open(url)) {
@@ -404,7 +405,7 @@ class ConcurrentCollectingTest {
                 }
             };
             try (torn;
-                    ConfigRoot root = ConfigRoot.load(torn, Voltha.getDefaultInstance())) {
+                    ConfigRoot root = ConfigRoot.builder(torn).follow(false).load(Voltha.getDefaultInstance())) {
                 armed[0] = true;
                 root.prune(LATEST);
                 assertThat(armed[0]).isFalse();
@@ -484,8 +485,9 @@ class ConcurrentCollectingTest {
             };
             try (slow;
                     KvStore theirStore = KvStores.open(url);
-                    ConfigRoot older = ConfigRoot.load(slow, Voltha.getDefaultInstance());
-                    ConfigRoot theirs = ConfigRoot.load(theirStore, Voltha.getDefaultInstance())) {
+                    ConfigRoot older = ConfigRoot.builder(slow).follow(false).load(Voltha.getDefaultInstance());
+                    ConfigRoot theirs =
+                            ConfigRoot.builder(theirStore).follow(false).load(Voltha.getDefaultInstance())) {
                 Future<Collected> collected = thread.submit(() -> older.collectGarbage());
                 began.await();
                 Work deletions = others -> {

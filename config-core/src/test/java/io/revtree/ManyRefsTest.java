@@ -33,7 +33,7 @@ class ManyRefsTest {
 
     private static KvStore filled() {
         KvStore store = Sample.store();
-        try (ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+        try (ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base())) {
             for (int i = 0; i < TAGS; i++) {
                 Sample.set(root, "1", "tagged " + i);
                 root.tag("t" + i);
@@ -74,8 +74,10 @@ class ManyRefsTest {
                 return refs;
             }
         };
-        try (ConfigRoot root =
-                ConfigRoot.builder(counting).cacheBytes(cacheBytes).load()) {
+        try (ConfigRoot root = ConfigRoot.builder(counting)
+                .follow(false)
+                .cacheBytes(cacheBytes)
+                .load()) {
             blobReads.set(0);
             refsListed.set(0);
             work.accept(root);
@@ -122,7 +124,7 @@ class ManyRefsTest {
     @Test
     void aCommitOfAnUnknownBranchIsPinnedWithFewReads() {
         String id;
-        try (ConfigRoot root = ConfigRoot.load(STORE)) {
+        try (ConfigRoot root = ConfigRoot.builder(STORE).follow(false).load()) {
             id = root.at("topic99").commit().id().toString();
         }
         assertThat(cost(STORE, root -> root.pin(id, Duration.ofMinutes(1)).close())
@@ -133,7 +135,7 @@ class ManyRefsTest {
     @Test
     void aRefThatWasDeletedSinceItWasReadProvesNothing() {
         try (KvStore store = Sample.store();
-                ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+                ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base())) {
             Sample.set(root.branch("gone", "main"), "1", "lost");
             String id = root.at("gone").commit().id().toString();
             root.deleteBranch("gone", Duration.ZERO);
@@ -199,9 +201,10 @@ class ManyRefsTest {
             }
         };
         try (ConfigRoot root = ConfigRoot.builder(withoutHints)
+                        .follow(false)
                         .pollInterval(Duration.ofMillis(20))
                         .load();
-                ConfigRoot other = ConfigRoot.load(STORE)) {
+                ConfigRoot other = ConfigRoot.builder(STORE).follow(false).load()) {
             for (int i = 0; i < BRANCHES; i++) {
                 var _ = root.branch("topic" + i).watch("/adapters/3", event -> events.release());
             }
@@ -217,7 +220,7 @@ class ManyRefsTest {
 
     @Test
     void theErrorForAnUnknownBranchNamesOnlySomeOthers() {
-        try (ConfigRoot root = ConfigRoot.load(STORE)) {
+        try (ConfigRoot root = ConfigRoot.builder(STORE).follow(false).load()) {
             assertThatThrownBy(() -> root.branch("nope"))
                     .hasMessage("there is no branch 'nope'; there are main, topic0, topic1, topic10, topic11, topic12,"
                             + " topic13, topic14, topic15, topic16 and others");
@@ -227,7 +230,7 @@ class ManyRefsTest {
     @Test
     void aPruneDoesNotCompareEachPairOfBranchesThatStartAtOneCommit() {
         try (KvStore store = Sample.store()) {
-            try (ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+            try (ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base())) {
                 for (int i = 0; i < BRANCHES; i++) {
                     ConfigBranch topic = root.branch("topic" + i, "main");
                     Sample.set(topic, "2", "first " + i);
@@ -244,7 +247,7 @@ class ManyRefsTest {
     @Test
     void theOldestTagOfAPrunedHistoryIsDeletedWithFewReads() {
         try (KvStore store = Sample.store()) {
-            try (ConfigRoot root = ConfigRoot.create(store, Sample.base())) {
+            try (ConfigRoot root = ConfigRoot.builder(store).follow(false).create(Sample.base())) {
                 for (int i = 0; i < TAGS; i++) {
                     Sample.set(root, "1", "pruned " + i);
                     Sample.set(root, "1", "tagged " + i);

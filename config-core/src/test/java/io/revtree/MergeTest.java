@@ -43,6 +43,7 @@ class MergeTest {
 
     private final FaultyStore store = FaultyStore.over(KvStores.open("memory:"), 1);
     private final ConfigRoot root = ConfigRoot.builder(store)
+            .follow(false)
             .clock(Clock.fixed(NOW, ZoneOffset.UTC))
             .author("alice")
             .create(Sample.base());
@@ -152,6 +153,7 @@ class MergeTest {
     void aMergeIsNewerThanBothParentsWhateverTheClockShows() {
         Instant later = NOW.plus(5, ChronoUnit.DAYS);
         try (ConfigRoot ahead = ConfigRoot.builder(store)
+                .follow(false)
                 .clock(Clock.fixed(later, ZoneOffset.UTC))
                 .branch("topic")
                 .load(Sample.base())) {
@@ -389,7 +391,7 @@ class MergeTest {
     void aMergeIncludesCommitsThatOthersMakeMeanwhile() {
         version(topic, "1", "2.0");
         root.remove("/adapters/0");
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             store.before(Call.PUBLISH, 1, () -> vendor(other, "1", "Acme"));
             Commit merged = root.merge("topic", "main");
             assertThat(merged.parents().get(0)).isEqualTo(other.head().commit().id());
@@ -403,7 +405,7 @@ class MergeTest {
     @Test
     void aFastForwardBecomesAMergeIfAnotherWriterCommitsMeanwhile() {
         version(topic, "1", "2.0");
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             store.before(Call.PUBLISH, 1, () -> other.remove("/adapters/0"));
             Commit merged = root.merge("topic", "main");
             assertThat(merged.parents())
@@ -417,7 +419,7 @@ class MergeTest {
     void aMergeThatAnotherWriterMadeMeanwhileIsNotRepeated() {
         version(topic, "1", "2.0");
         root.remove("/adapters/0");
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             store.before(Call.PUBLISH, 1, () -> other.merge("topic", "main"));
             assertThat(root.merge("topic", "main")).isEqualTo(other.head().commit());
             assertThat(root.log()).hasSize(3);
@@ -428,7 +430,7 @@ class MergeTest {
     void aConflictingCommitOfAnotherWriterRefusesTheMerge() {
         version(topic, "1", "theirs");
         root.remove("/adapters/0");
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             store.before(Call.PUBLISH, 1, () -> version(other, "1", "ours"));
             assertThatThrownBy(() -> root.merge("topic", "main"))
                     .isInstanceOfSatisfying(
@@ -441,7 +443,7 @@ class MergeTest {
     @Test
     void aConflictWithAnOutdatedStateDoesNotRefuseTheMerge() {
         version(root, "1", "ours");
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             version(other, "1", "theirs");
         }
         version(topic, "1", "theirs");
@@ -471,7 +473,8 @@ class MergeTest {
     void aMergeRetriesWhenTheStoreIsBrieflyUnavailable() {
         version(topic, "1", "2.0");
         root.remove("/adapters/0");
-        try (ConfigRoot cold = ConfigRoot.builder(store).cacheBytes(0).load(Voltha.getDefaultInstance())) {
+        try (ConfigRoot cold =
+                ConfigRoot.builder(store).follow(false).cacheBytes(0).load(Voltha.getDefaultInstance())) {
             long finding = store.calls(Call.READ_BLOBS);
             cold.at("topic");
             finding = store.calls(Call.READ_BLOBS) - finding;
@@ -484,7 +487,7 @@ class MergeTest {
     void manyThreadsMergeIntoABranchThatOthersCommitTo() throws Exception {
         int writers = 6;
         int rounds = 12;
-        try (ConfigRoot other = ConfigRoot.load(store, Sample.base())) {
+        try (ConfigRoot other = ConfigRoot.builder(store).follow(false).load(Sample.base())) {
             List<ConfigRoot> roots = List.of(root, other);
             ExecutorService threads = Executors.newFixedThreadPool(writers);
             try {
@@ -529,8 +532,10 @@ class MergeTest {
     void anAtomicRootRefusesTwoChangesOfOneNode() {
         version(topic, "1", "2.0");
         vendor(root, "1", "Acme");
-        try (ConfigRoot atomic =
-                ConfigRoot.builder(store).mergePolicy(MergePolicy.ATOMIC).load(Voltha.getDefaultInstance())) {
+        try (ConfigRoot atomic = ConfigRoot.builder(store)
+                .follow(false)
+                .mergePolicy(MergePolicy.ATOMIC)
+                .load(Voltha.getDefaultInstance())) {
             assertThatThrownBy(() -> atomic.merge("topic", "main"))
                     .isInstanceOfSatisfying(
                             MergeConflictException.class,
@@ -547,8 +552,8 @@ class MergeTest {
         String url = "memory:" + UUID.randomUUID();
         try (KvStore one = KvStores.open(url);
                 KvStore two = KvStores.open(url);
-                ConfigRoot mine = ConfigRoot.create(one, base);
-                ConfigRoot theirs = ConfigRoot.load(two, Site.getDefaultInstance())) {
+                ConfigRoot mine = ConfigRoot.builder(one).follow(false).create(base);
+                ConfigRoot theirs = ConfigRoot.builder(two).follow(false).load(Site.getDefaultInstance())) {
             ConfigBranch side = mine.branch("side", "main");
             try (ConfigTransaction limits = mine.begin();
                     ConfigTransaction racks = mine.begin()) {

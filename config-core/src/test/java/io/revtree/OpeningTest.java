@@ -180,10 +180,11 @@ class OpeningTest {
         try (KvStore store = recording) {
             ConfigRoot.create(store, Sample.base()).close();
             asked.clear();
+            ConfigRoot.Builder builder = ConfigRoot.builder(store).follow(false);
             try (ConfigRoot root = switch (how) {
-                case "open" -> ConfigRoot.open(store, Voltha.getDefaultInstance());
-                case "load" -> ConfigRoot.load(store, Voltha.getDefaultInstance());
-                default -> ConfigRoot.load(store);
+                case "open" -> builder.open(Voltha.getDefaultInstance());
+                case "load" -> builder.load(Voltha.getDefaultInstance());
+                default -> builder.load();
             }) {
                 assertThat(root.exists("/adapters/3")).isTrue();
             }
