@@ -41,6 +41,7 @@ module io.revtree {
 
     // Exceptions, codecs and utilities, which lead to no tree.
     exports io.revtree.internal.fault to
+            io.revtree.protovalidate,
             io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service,
@@ -48,6 +49,7 @@ module io.revtree {
     exports io.revtree.internal.proto.evolution to
             io.revtree.service;
     exports io.revtree.internal.proto.json to
+            io.revtree.protovalidate,
             io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service,
