@@ -176,7 +176,7 @@ class FairnessTest {
     }
 
     private void contend(int processes, int threads) {
-        IntStream.range(0, processes).forEach(i -> new Program());
+        IntStream.range(0, processes).forEach(i -> new Program(builder -> builder.follow(false)));
         programs.forEach(program -> program.busy(threads));
     }
 
@@ -206,7 +206,7 @@ class FairnessTest {
             int[] after = calls();
             int publishes = after[0] - before[0];
             assertThat(publishes).as("publishes, of at most 1,000").isGreaterThan(600);
-            assertThat(after[1] - before[1]).as("reads of objects").isLessThan(publishes * 2 / 3);
+            assertThat(after[1] - before[1]).as("reads of objects").isLessThan(publishes / 2);
             assertThat(after[2] - before[2]).as("reads of refs").isLessThan(2 * publishes);
             assertFair(ofSeconds(1));
         });
@@ -401,16 +401,13 @@ class FairnessTest {
             Program alone = programs.get(0);
             IntStream.range(0, 100).forEach(i -> alone.commit(0)); // catches up with the other one
             int[] before = calls();
-            int refReads = alone.store.refReads;
             int refWrites = alone.store.refWrites;
             long began = scheduler.now();
             IntStream.range(0, 300).forEach(i -> alone.commit(0));
             assertThat(scheduler.now() - began).isLessThan(303 * writeTime.toNanos());
             assertThat(alone.store.refWrites).isEqualTo(refWrites);
             assertThat(calls()[0] - before[0]).isEqualTo(300);
-            assertThat(alone.store.refReads - refReads)
-                    .as("looks and polls in the background")
-                    .isLessThan(8);
+            assertThat(calls()[2] - before[2]).as("looks in the background").isLessThan(5);
         });
     }
 

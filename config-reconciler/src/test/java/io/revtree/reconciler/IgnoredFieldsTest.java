@@ -81,7 +81,7 @@ class IgnoredFieldsTest extends Campuses {
         for (int vlan = 2; count.get() < 25; vlan++) {
             root.setField(S0, "vlan", vlan);
             assertThat(status(root, "s0").state()).isNotEqualTo(TargetStatus.State.FAILED);
-            Thread.sleep(Duration.ofMillis(5));
+            Thread.sleep(Duration.ofMillis(5)); // only paces the writer; the loop ends by the count of calls
         }
 
         assertThat(arrived(root)).hasSizeGreaterThanOrEqualTo(25);
