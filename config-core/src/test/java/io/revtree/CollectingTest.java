@@ -108,6 +108,7 @@ class CollectingTest {
     @Test
     @Tag("ci")
     void aThousandRoundsOfChangePruneAndCollectKeepTheHeapSmall() {
+        root.close(); // it would follow these commits, and keep them in its large cache
         try (ConfigRoot small =
                 ConfigRoot.builder(store).cacheBytes(CACHE_BYTES).load(Voltha.getDefaultInstance())) {
             rounds(small, 0, 1_000); // fill the cache
