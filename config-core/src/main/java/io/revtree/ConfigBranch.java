@@ -293,7 +293,7 @@ public class ConfigBranch extends TreeEditor {
      *
      * <pre>{@code
      * CommitResult<Integer> made = root.commit(tx -> allocateVlan(tx, id));
-     * reply(made.value(), made.commit().id());
+     * made.commit().ifPresent(commit -> log.info("VLAN {} in {}", made.value(), commit.id()));
      * }</pre>
      *
      * @param <R> the type of the result

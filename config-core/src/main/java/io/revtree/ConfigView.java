@@ -453,9 +453,9 @@ public interface ConfigView {
     }
 
     /**
-     * Returns the child of a container that has a value in a {@code unique} field. An index answers, so the cost does not grow with the
-     * container; the first use of the index in a process reads all nodes that have such fields. A transaction conflicts if others give
-     * the value to another node meanwhile, or change the node that was found.
+     * Returns the child of a container that has a value in a {@code unique} field. An index answers in logarithmic time; its first use in a
+     * process reads all nodes that have such fields. A transaction conflicts if others give the value to another node meanwhile, or change
+     * the node that was found.
      *
      * <pre>{@code
      * Optional<Tenant> owner = root.findBy(TENANTS, "spec.vni", 4711);

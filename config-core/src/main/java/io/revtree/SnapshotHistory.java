@@ -49,10 +49,7 @@ record SnapshotHistory(
         NodePattern<?> nodes = query.nodes();
         String path = query.path();
         if (nodes != null) {
-            return log(
-                    query,
-                    PathPattern.parse(
-                            CheckedPath.of(snapshot, nodes.segments.nodes()).changing()));
+            return log(query, changing(nodes));
         }
         return path != null && PathPattern.hasWildcard(path) ? log(query, subtrees(path)) : logOfPath(query);
     }
@@ -66,6 +63,11 @@ record SnapshotHistory(
 
     private LogSearch log(LogQuery query, PathPattern pattern) {
         return new LogSearch(repository, index, query, pattern, PathLog.above(pattern, tree), commit, tree, shown);
+    }
+
+    private PathPattern changing(NodePattern<?> nodes) {
+        return PathPattern.parse(
+                CheckedPath.of(snapshot, nodes.segments.nodes()).changing());
     }
 
     private PathPattern subtrees(String pattern) {
@@ -93,10 +95,7 @@ record SnapshotHistory(
     Selection<Message> of(LogQuery query) {
         NodePattern<?> nodes = query.nodes();
         String path = query.path();
-        PathPattern pattern = nodes != null
-                ? PathPattern.parse(
-                        CheckedPath.of(snapshot, nodes.segments.nodes()).changing())
-                : subtrees(path == null ? "/" : path);
+        PathPattern pattern = nodes != null ? changing(nodes) : subtrees(path == null ? "/" : path);
         return selection(
                 log(query),
                 pattern,

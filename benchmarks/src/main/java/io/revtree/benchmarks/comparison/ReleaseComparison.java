@@ -30,7 +30,7 @@ final class ReleaseComparison {
             new Row(
                     "http-commit",
                     "32 connections",
-                    12,
+                    60, // a server compiles for about 40 s of this load
                     version -> version.server().commits(CONNECTIONS)),
             new Row("cli-get", "one node", 1, version -> version.commands()::get),
             new Row(
